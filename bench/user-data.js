@@ -119,7 +119,7 @@ function machinesOf({ packages, nativeJavaLibrary, ...machines }) {
       const tls = { certificate: secret("tls/certificate"), privateKey: secret("tls/private-key") };
       const httpCredentials = { user: "operators", password: secret("marathon/password") };
       services("Secured", { tls, httpCredentials }, { tls });
-      const caCertificates = [readFileSync(join(__dirname, "../test/support/authorities.pem"), "utf8")];
+      const caCertificates = [readFileSync(join(__dirname, "../test/support/keys/authorities.pem"), "utf8")];
       services("Company", { tls, httpCredentials }, { tls }, { proxy: { url: "http://10.0.0.9:3128" }, caCertificates });
     }
   };

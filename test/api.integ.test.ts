@@ -2,7 +2,7 @@ import { spawnSync } from "node:child_process";
 import { copyFileSync, existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { gunzipSync } from "node:zlib";
-import { built } from "./support/build";
+import { built } from "./support/package/build";
 import { filledOnce } from "./support/tools";
 
 const ROOT = join(__dirname, "..");

@@ -5,9 +5,9 @@ import { checkIsolation } from "../scripts/demo-app/isolation";
 import { report } from "../scripts/demo-app/report";
 import { State } from "../scripts/demo-app/state";
 import { PROJECT } from "../scripts/embedded-aws/folders";
-import { demo } from "./support/demo";
+import { savedDirectory } from "./support/inputs/user-files";
+import { demo } from "./support/projects/demo";
 import { EXAMPLES } from "./support/scenarios/examples";
-import { savedDirectory } from "./support/user-files";
 
 test("only synthesizes a cluster with SSH, and says so in its last line", async () => {
   // Without Terraform too, so that a broken check connects to nothing.

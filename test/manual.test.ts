@@ -1,5 +1,5 @@
 import { brokenLinks, exists, filesIn, markdownFiles, read, targetsOf } from "./support/manual";
-import { README_NODE } from "./support/node-versions";
+import { README_NODE } from "./support/package/node-versions";
 
 const INDEX = "docs/README.md";
 const TESTED = "docs/tested.md";

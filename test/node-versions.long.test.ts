@@ -3,9 +3,9 @@ import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import { promisify } from "node:util";
 import { PROJECT, WORK } from "../scripts/embedded-aws/folders";
-import { demo } from "./support/demo";
-import { NEWEST_NODE, withNode } from "./support/node-versions";
-import { savedDirectory } from "./support/user-files";
+import { savedDirectory } from "./support/inputs/user-files";
+import { NEWEST_NODE, withNode } from "./support/package/node-versions";
+import { demo } from "./support/projects/demo";
 
 jest.setTimeout(1_200_000);
 

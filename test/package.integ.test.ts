@@ -7,13 +7,13 @@ import { ModuleKind } from "typescript";
 import { SynthesizedCluster } from "../lib";
 import { Synthesized } from "./support/cluster";
 import { describeUnless } from "./support/describe-unless";
-import { commitProject, ConsumerApp, run, TIMEOUT } from "./support/installed-package";
 import { IS_LONG_RUN } from "./support/long-run";
-import { NewProject } from "./support/new-project";
-import { NEWEST_NODE, OLDEST_NODE } from "./support/node-versions";
+import { commitProject, ConsumerApp, run, TIMEOUT } from "./support/package/installed-package";
+import { NEWEST_NODE, OLDEST_NODE } from "./support/package/node-versions";
+import { NewProject } from "./support/projects/new-project";
+import { platformWithTerrain } from "./support/projects/terrain-app";
 import { EXAMPLES } from "./support/scenarios/examples";
 import { snippets } from "./support/snippets/snippets";
-import { platformWithTerrain } from "./support/terrain-app";
 
 const ROOT = join(__dirname, "..");
 

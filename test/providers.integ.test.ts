@@ -24,9 +24,9 @@ import {
 } from "../lib";
 import { NullProvider } from "../lib/core/null-provider";
 import { networkOf } from "../lib/terraform/aws-provider";
+import { inRegion, providersByPath, withAspects } from "./support/aws/two-regions";
 import { newNetwork, newStack, warnings } from "./support/cluster";
 import { SCENARIOS } from "./support/scenarios";
-import { inRegion, providersByPath, withAspects } from "./support/two-regions";
 
 const access = MachineAccess.systemsManager();
 const emptyStack = (id = "test", app = Testing.app()) => new TerraformStack(app, id);

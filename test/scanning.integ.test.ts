@@ -2,9 +2,9 @@ import { spawnSync } from "child_process";
 import { chmodSync, readFileSync } from "fs";
 import { join } from "path";
 import { Synthesized } from "./support/cluster";
+import { savedDirectory } from "./support/inputs/user-files";
 import { stackOf } from "./support/snippets/run";
 import { snippets } from "./support/snippets/snippets";
-import { savedDirectory } from "./support/user-files";
 
 const [flowLogs, loadBalancer] = snippets().filter(({ name }) => name.startsWith("docs/scanning.md"));
 

@@ -8,7 +8,7 @@ import { BookClusterB } from "./released/examples/book-cluster-b/stack";
 import { CompanyCluster } from "./released/examples/company/stack";
 import { Platform } from "./released/examples/platform/stack";
 import { ProductionCluster } from "./released/examples/production/stack";
-import { Identities, identitiesOf, lostResources, StackJson } from "./support/replacements";
+import { Identities, identitiesOf, lostResources, StackJson } from "./support/terraform/replacements";
 
 /** The examples as they were in commit 970b0099. */
 const RELEASED: Readonly<Record<string, new (scope: Construct, id: string) => TerraformStack>> = {

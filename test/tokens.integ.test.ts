@@ -6,7 +6,7 @@ import fc from "fast-check";
 import { parse as parseYaml } from "yaml";
 import { Fixtures } from "./support/api/samples";
 import { allSlots, Slot } from "./support/api/slots";
-import { evaluate } from "./support/evaluate";
+import { evaluate } from "./support/terraform/evaluate";
 
 /** As an expression, this text is 2008. */
 const DATE = "2024-01-15";

@@ -12,7 +12,7 @@ import {
 import { mirror } from "../../test/e2e/machines/mirror";
 import { HOSTNAME, oneMachine } from "../../test/e2e/machines/one-machine";
 import { FakeDownloads } from "../../test/fakes/vendors/fake-downloads";
-import { newCertificate } from "../../test/support/certificate";
+import { newCertificate } from "../../test/support/keys/certificate";
 import { vendorRepository, VendorRepository, Vpc } from "../../test/support/machine";
 import { plannedVpc } from "../../test/support/plan/planned-vpc";
 

@@ -2,7 +2,7 @@ import { execFile, spawnSync } from "child_process";
 import { mkdirSync, symlinkSync } from "fs";
 import { delimiter, join } from "path";
 import { promisify } from "util";
-import { pythonNamed } from "../../test/support/pythons";
+import { pythonNamed } from "../../test/support/programs/pythons";
 import { announce } from "../embedded-aws/activity";
 import { condaPackage } from "../embedded-aws/conda";
 import { makeOnce, PROJECT, WORK } from "../embedded-aws/folders";

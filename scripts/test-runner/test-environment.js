@@ -7,7 +7,7 @@ const { recordOutputFolders, removeOutputFolders } = require("./output-folders")
 
 const packages = join(__dirname, "../..", "node_modules");
 
-// No apply of a test may ask a real vendor. test/support/early-check.ts turns the check on, with simulated vendors.
+// No apply of a test may ask a real vendor. test/support/terraform/early-check.ts turns the check on, with simulated vendors.
 process.env.MESOS_CONSTRUCTS_EARLY_CHECK = "off";
 
 // Fake servers share the event loop with their clients. After a long synthesis, the overdue timer of an idle connection would

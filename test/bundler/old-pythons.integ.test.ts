@@ -1,6 +1,6 @@
 import { pythonProgram } from "../../lib/bundler/program";
-import { ENTRY_POINTS } from "../support/entry-points";
-import { OLD_PYTHONS, pythonPath } from "../support/pythons";
+import { ENTRY_POINTS } from "../support/programs/entry-points";
+import { OLD_PYTHONS, pythonPath } from "../support/programs/pythons";
 import { output } from "../support/tools";
 
 /** Runs the imports and definitions of each program, without starting it. */

@@ -1,7 +1,7 @@
 import { spawnSync } from "child_process";
 import { bundle } from "../../lib/bundler/python-bundle";
 import { parseModule } from "../../lib/bundler/python-module";
-import { pythonPath, PYTHONS } from "../support/pythons";
+import { pythonPath, PYTHONS } from "../support/programs/pythons";
 
 const START = 'if __name__ == "__main__":\n    main()\n';
 

@@ -1,4 +1,4 @@
-import { built } from "../support/build";
+import { built } from "../support/package/build";
 import { expectToPass } from "./run-check";
 
 test("every benchmark runs one round, whose times are not judged", () => {

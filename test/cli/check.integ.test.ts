@@ -18,10 +18,10 @@ import { VENDORS } from "../../lib/machine/software/vendors";
 import { deb, missingForVendors, publishApt, publishYum, rpm } from "../fakes/vendors/repositories";
 import { EXPIRED_ON, VendorKey } from "../fakes/vendors/vendor-key";
 import { VendorServers } from "../fakes/vendors/vendor-servers";
-import { newCertificate } from "../support/certificate";
 import { describeUnless } from "../support/describe-unless";
-import { newHosts } from "../support/hosts";
-import { Project } from "../support/project";
+import { newCertificate } from "../support/keys/certificate";
+import { Project } from "../support/projects/project";
+import { newHosts } from "../support/stacks/hosts";
 import { addMachine, APT, download, fromApt, fromYum, HOST, KEY_URL, sha256, YUM } from "./vendor-stack";
 
 const UBUNTU = OperatingSystem.UBUNTU_24_04;

@@ -10,7 +10,7 @@ import { priceOf } from "../../cli/commands/cost/prices";
 import { AgentScaling, ArchiveBuilder, Capacity, MachineImage, NodeGroup, NodePool, OperatingSystem, Size } from "../../lib";
 import { AutoScalingNodes } from "../../lib/nodes/auto-scaling/auto-scaling-nodes";
 import { newNetwork, newStack } from "../support/cluster";
-import { Project } from "../support/project";
+import { Project } from "../support/projects/project";
 import { asCommandsRead } from "../support/reference/examples";
 
 const CREDITS = "instance that buys CPU credits under load";

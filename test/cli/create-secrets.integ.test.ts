@@ -5,11 +5,11 @@ import { join } from "path";
 import { AwsProvider } from "@cdktf/provider-aws/lib/provider";
 import { App, TerraformStack } from "cdktf";
 import { AgentScaling, ClusterSecurity, MesosAgentPool, MesosMasters, ZooKeeperEnsemble } from "../../lib";
-import { newAuthority } from "../support/certificate";
+import { generateSecrets } from "../support/aws/generate-secrets";
 import { newNetwork } from "../support/cluster";
 import { describeWithAws, putParameter } from "../support/embedded-aws";
-import { generateSecrets } from "../support/generate-secrets";
-import { Project } from "../support/project";
+import { newAuthority } from "../support/keys/certificate";
+import { Project } from "../support/projects/project";
 import { output } from "../support/tools";
 
 const folder = mkdtempSync(join(tmpdir(), "create-secrets-"));

@@ -16,11 +16,11 @@ import { CAPABLE, Reader } from "../marathon/files/loading";
 import { mastersWithAccess } from "../mesos/operator-api/masters-with-access";
 import { metronomeWithAccess as withJobs } from "../metronome/jobs/jobs";
 import { Synthesized } from "../support/cluster";
-import { unmarked } from "../support/descriptions";
-import { falseDrift } from "../support/false-drift";
-import { Step } from "../support/steps";
-import { savedFile } from "../support/user-files";
-import { readVerdicts } from "../support/verdicts";
+import { savedFile } from "../support/inputs/user-files";
+import { readVerdicts } from "../support/services/verdicts";
+import { unmarked } from "../support/steps/descriptions";
+import { falseDrift } from "../support/steps/false-drift";
+import { Step } from "../support/steps/steps";
 
 const READERS: Record<string, Reader> = {
   "/v2/apps": MarathonApplication.fromFile,

@@ -14,9 +14,9 @@ import { MachineDrift } from "../fakes/operations/drifting-cluster";
 import { missingForSandbox, Sandbox } from "../fakes/sandbox";
 import { file, MARATHON, MASTER, OS, scriptOf, text } from "../fakes/sandbox/changed";
 import { describeUnless } from "../support/describe-unless";
-import { describing } from "../support/descriptions";
-import { machineOf } from "../support/one-machine";
-import { pythonPath, PYTHONS } from "../support/pythons";
+import { pythonPath, PYTHONS } from "../support/programs/pythons";
+import { machineOf } from "../support/stacks/one-machine";
+import { describing } from "../support/steps/descriptions";
 import { output, temporaryFolder } from "../support/tools";
 
 function machineWith(kind: string): ClusterMachine {

@@ -20,7 +20,7 @@ import { COMMAND } from "../../lib/core/command";
 import { DriftingCluster, settingsState } from "../fakes/operations/drifting-cluster";
 import { FakeCluster } from "../fakes/operations/fake-cluster";
 import { STATE_METADATA } from "../fakes/operations/fake-terraform";
-import { PYTHONS } from "../support/pythons";
+import { PYTHONS } from "../support/programs/pythons";
 import { withWorkers } from "./deployed-stack";
 
 jest.setTimeout(120_000);

@@ -17,6 +17,7 @@ import { WORK_FOLDER } from "../../lib/contracts/software/rejected-stacks";
 import { DriftingCluster, settingsState } from "../fakes/operations/drifting-cluster";
 import { encodeReport, FakeCluster } from "../fakes/operations/fake-cluster";
 import { change } from "../fakes/operations/fake-terraform";
+import { generateSecrets } from "../support/aws/generate-secrets";
 import { newNetwork } from "../support/cluster";
 import { failEachRead } from "../support/faults/failing-reads";
 import {
@@ -27,7 +28,6 @@ import {
   survivesFaultsAtEvents,
 } from "../support/faults/fault-scenarios";
 import { namesOf, violationsAt } from "../support/faults/invariants";
-import { generateSecrets } from "../support/generate-secrets";
 import { IS_LONG_RUN } from "../support/long-run";
 import { addWorkers, withWorkers } from "./deployed-stack";
 import { addMachine, download, HOST, sha256 } from "./vendor-stack";

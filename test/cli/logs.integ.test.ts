@@ -2,7 +2,7 @@ import { renameSync, rmSync, truncateSync } from "fs";
 import { join } from "path";
 import { DOMAIN } from "../fakes/tasks/fake-services";
 import { TaskCluster } from "../fakes/tasks/task-cluster";
-import { PYTHONS } from "../support/pythons";
+import { PYTHONS } from "../support/programs/pythons";
 import { closedPlatform } from "./task-stacks";
 
 let tasks: TaskCluster;

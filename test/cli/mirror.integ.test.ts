@@ -5,10 +5,10 @@ import { NodeGroup, OperatingSystem, PackageRepository, RepositoryKey, SoftwareM
 import { deb, missingForVendors, publishApt } from "../fakes/vendors/repositories";
 import { VendorKey } from "../fakes/vendors/vendor-key";
 import { VendorServers } from "../fakes/vendors/vendor-servers";
-import { newCertificate } from "../support/certificate";
 import { describeUnless } from "../support/describe-unless";
+import { newCertificate } from "../support/keys/certificate";
 import { plannedVpc } from "../support/plan/planned-vpc";
-import { Project } from "../support/project";
+import { Project } from "../support/projects/project";
 import { addMachine, APT, fromApt, HOST, KEY_URL, sha256 } from "./vendor-stack";
 
 test.each(["$basearch", "$(ARCH)"])("a restored file gets the login of a repository with %s", (variable) => {

@@ -6,7 +6,7 @@ import { AwsProvider } from "@cdktf/provider-aws/lib/provider";
 import { App, TerraformStack, TerraformVariable } from "cdktf";
 import { NodeGroup } from "../../lib";
 import { newNetwork, newStack } from "../support/cluster";
-import { Project } from "../support/project";
+import { Project } from "../support/projects/project";
 
 const project = new Project();
 afterAll(() => project.remove());

@@ -5,7 +5,7 @@ import { dirname, join } from "path";
 import { MachineReport, parseReport } from "../../cli/health/reports";
 import { RunMarks } from "../../cli/patching/marks";
 import { pythonProgram } from "../../lib/bundler/program";
-import { pythonPath, PYTHONS } from "../support/pythons";
+import { pythonPath, PYTHONS } from "../support/programs/pythons";
 
 const mapping = (permissions: string, file: string) =>
   `7f2c4a600000-7f2c4a755000 ${permissions} 00026000 fe:00 2143      ${file}\n`;

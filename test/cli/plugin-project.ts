@@ -4,9 +4,9 @@ import { JenkinsMesos, JenkinsMesosProps, MesosMasters, ZooKeeperEnsemble } from
 import { UPDATE_CENTER } from "../fakes/vendors/update-center";
 import { VendorServers } from "../fakes/vendors/vendor-servers";
 import { LEAST } from "../jenkins/jenkinses";
-import { newCertificate } from "../support/certificate";
 import { newNetwork } from "../support/cluster";
-import { Project } from "../support/project";
+import { newCertificate } from "../support/keys/certificate";
+import { Project } from "../support/projects/project";
 
 export const UNLOCKED = /pluginNames must be locked for Jenkins .*; run `.* lock-plugins` now/;
 

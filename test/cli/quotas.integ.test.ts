@@ -10,7 +10,7 @@ import { AutoScalingNodes, AutoScalingNodesProps } from "../../lib/nodes/auto-sc
 import { EmbeddedAws } from "../../scripts/embedded-aws/embedded-aws";
 import { newNetwork, newStack, Synthesized } from "../support/cluster";
 import { callEc2 } from "../support/embedded-aws";
-import { Project } from "../support/project";
+import { Project } from "../support/projects/project";
 import { vcpus } from "../support/reference/examples";
 import { EXAMPLES } from "../support/scenarios/examples";
 

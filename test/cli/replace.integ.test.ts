@@ -4,7 +4,7 @@ import { needsNewInstances } from "../../lib/contracts/stack/unfit-instances";
 import { terraformAddress } from "../../lib/terraform/dependencies";
 import { FakeCluster } from "../fakes/operations/fake-cluster";
 import { change, tainted } from "../fakes/operations/fake-terraform";
-import { newHosts } from "../support/hosts";
+import { newHosts } from "../support/stacks/hosts";
 import { deployed, DeployedProps } from "./deployed-stack";
 
 const NEW_IMAGE = { image: MachineImage.ami("ami-2") };

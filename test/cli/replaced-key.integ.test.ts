@@ -6,9 +6,9 @@ import { VENDORS } from "../../lib/machine/software/vendors";
 import { deb, missingForVendors, publishApt } from "../fakes/vendors/repositories";
 import { VendorKey } from "../fakes/vendors/vendor-key";
 import { VendorServers } from "../fakes/vendors/vendor-servers";
-import { newCertificate } from "../support/certificate";
 import { describeUnless } from "../support/describe-unless";
-import { Project } from "../support/project";
+import { newCertificate } from "../support/keys/certificate";
+import { Project } from "../support/projects/project";
 import { addMachine } from "./vendor-stack";
 
 const { clusterd } = VENDORS;

@@ -8,7 +8,7 @@ import { SECRETS_FILE, SECRETS_SCRIPT } from "../../lib/machine/secrets/secret-f
 import { checkedReport } from "../contracts/check";
 import { FakeCluster } from "../fakes/operations/fake-cluster";
 import { newNetwork } from "../support/cluster";
-import { pythonPath, PYTHONS } from "../support/pythons";
+import { pythonPath, PYTHONS } from "../support/programs/pythons";
 import { addWorkers } from "./deployed-stack";
 
 let cluster: FakeCluster;

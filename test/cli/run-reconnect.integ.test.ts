@@ -4,7 +4,7 @@ import { join } from "path";
 import { promisify } from "util";
 import { RunningCommand, TaskCluster } from "../fakes/tasks/task-cluster";
 import { eventually } from "../support/eventually";
-import { PYTHONS } from "../support/pythons";
+import { PYTHONS } from "../support/programs/pythons";
 import { managedPlatform } from "./task-stacks";
 
 /** It prints the middle and the end of its output when the test creates these files. */

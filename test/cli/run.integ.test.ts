@@ -3,7 +3,7 @@ import { join } from "path";
 import { ReceivedRequest } from "../fakes/tasks/fake-services";
 import { RunningCommand, TaskCluster } from "../fakes/tasks/task-cluster";
 import { eventually } from "../support/eventually";
-import { PYTHONS } from "../support/pythons";
+import { PYTHONS } from "../support/programs/pythons";
 import { closedPlatform } from "./task-stacks";
 
 const WEB = {

@@ -13,8 +13,8 @@ import {
 import { FakeCluster } from "../fakes/operations/fake-cluster";
 import { FakeMachine } from "../fakes/operations/fake-machine";
 import { change } from "../fakes/operations/fake-terraform";
+import { generateSecrets } from "../support/aws/generate-secrets";
 import { newNetwork } from "../support/cluster";
-import { generateSecrets } from "../support/generate-secrets";
 import { addWorkers } from "./deployed-stack";
 
 jest.setTimeout(300_000);

@@ -4,8 +4,8 @@ import { connect } from "net";
 import { join } from "path";
 import { text } from "stream/consumers";
 import { TaskCluster } from "../fakes/tasks/task-cluster";
-import { logIn } from "../support/browse";
-import { PYTHONS } from "../support/pythons";
+import { PYTHONS } from "../support/programs/pythons";
+import { logIn } from "../support/services/browse";
 import { managedPlatform } from "./task-stacks";
 
 let tasks: TaskCluster;

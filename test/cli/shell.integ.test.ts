@@ -2,7 +2,7 @@ import { existsSync, realpathSync, rmSync } from "fs";
 import { join } from "path";
 import { TaskCluster } from "../fakes/tasks/task-cluster";
 import { eventually } from "../support/eventually";
-import { PYTHONS } from "../support/pythons";
+import { PYTHONS } from "../support/programs/pythons";
 import { closedPlatform } from "./task-stacks";
 
 let tasks: TaskCluster;

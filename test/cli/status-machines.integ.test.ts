@@ -8,7 +8,7 @@ import { MachineAccess, MachineImage, MarathonService, TraefikDiscovery } from "
 import { pythonProgram } from "../../lib/bundler/program";
 import { checkedReport } from "../contracts/check";
 import { FakeCluster } from "../fakes/operations/fake-cluster";
-import { pythonPath, PYTHONS } from "../support/pythons";
+import { pythonPath, PYTHONS } from "../support/programs/pythons";
 import { temporaryFolder } from "../support/tools";
 import { deployed } from "./deployed-stack";
 import { statusOf } from "./lost-quorum";

@@ -10,7 +10,7 @@ import { MachineAccess } from "../../lib";
 import { pythonProgram } from "../../lib/bundler/program";
 import { checkedReport } from "../contracts/check";
 import { FakeCluster } from "../fakes/operations/fake-cluster";
-import { pythonPath, PYTHONS } from "../support/pythons";
+import { pythonPath, PYTHONS } from "../support/programs/pythons";
 import { withWorkers } from "./deployed-stack";
 
 const DOMAIN = "mesos.example.internal";

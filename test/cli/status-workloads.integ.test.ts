@@ -7,7 +7,7 @@ import { pythonProgram } from "../../lib/bundler/program";
 import { checkedReport } from "../contracts/check";
 import { FakeCluster } from "../fakes/operations/fake-cluster";
 import { placements } from "../fakes/operations/fake-reports";
-import { pythonPath, PYTHONS } from "../support/pythons";
+import { pythonPath, PYTHONS } from "../support/programs/pythons";
 import { statusOf } from "./lost-quorum";
 import { closedPlatform } from "./task-stacks";
 

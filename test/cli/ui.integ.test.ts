@@ -7,11 +7,11 @@ import { UiServer } from "../../cli/commands/ui/server";
 import { AGENTS, DOMAIN, Reply } from "../fakes/tasks/fake-services";
 import { FRAMEWORK } from "../fakes/tasks/fake-tasks";
 import { TaskCluster } from "../fakes/tasks/task-cluster";
-import { logIn } from "../support/browse";
-import { Chromium, MISSING_CHROMIUM } from "../support/chromium";
 import { describeUnless } from "../support/describe-unless";
 import { eventually } from "../support/eventually";
-import { PYTHONS } from "../support/pythons";
+import { PYTHONS } from "../support/programs/pythons";
+import { logIn } from "../support/services/browse";
+import { Chromium, MISSING_CHROMIUM } from "../support/services/chromium";
 import { closedJenkins, closedPlatform } from "./task-stacks";
 
 const AGENT = `/.cluster/${AGENTS[2].hostname}:5051`;

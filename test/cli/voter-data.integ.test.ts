@@ -9,7 +9,7 @@ import { gunzipSync } from "zlib";
 import { MachineReport, parseReport, VoterData } from "../../cli/health/reports";
 import { pythonProgram } from "../../lib/bundler/program";
 import { checked } from "../contracts/check";
-import { pythonPath, PYTHONS } from "../support/pythons";
+import { pythonPath, PYTHONS } from "../support/programs/pythons";
 
 /** Compressed files that ZooKeeper 3.8 has written, and LevelDB 1.23 with the keys and the metadata of Mesos' `log/leveldb.cpp`. */
 const SAMPLES: Record<string, Record<string, string>> = JSON.parse(readFileSync(join(__dirname, "voter-data.json"), "utf8"));

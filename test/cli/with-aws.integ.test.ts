@@ -11,11 +11,11 @@ import { fakeInstaller } from "../fakes/vendors/fake-installer";
 import { deb, missingForVendors, publishApt, publishYum, rpm } from "../fakes/vendors/repositories";
 import { EXPIRED_ON, VendorKey } from "../fakes/vendors/vendor-key";
 import { VendorServers } from "../fakes/vendors/vendor-servers";
-import { newCertificate } from "../support/certificate";
 import { newNetwork } from "../support/cluster";
 import { describeUnless } from "../support/describe-unless";
 import { putParameter } from "../support/embedded-aws";
-import { Project } from "../support/project";
+import { newCertificate } from "../support/keys/certificate";
+import { Project } from "../support/projects/project";
 import { addMachine, addScalingMachines, APT, download, fromApt, fromYum, HOST, KEY_URL, sha256, YUM } from "./vendor-stack";
 
 const TOOL = `https://${HOST}/v1.2.3/tool`;

@@ -1,8 +1,8 @@
 import { renderCloudConfig } from "../../lib/cloud-init/render";
 import { OperatingSystem } from "../../lib/machine/operating-system";
-import { rendered } from "../support/cloud-config";
-import { mesosFor, mirror, zooKeeperFor } from "../support/example-fragments";
-import { ALL_SYSTEMS, machineOf } from "../support/one-machine";
+import { rendered } from "../support/formats/cloud-config";
+import { mesosFor, mirror, zooKeeperFor } from "../support/inputs/example-fragments";
+import { ALL_SYSTEMS, machineOf } from "../support/stacks/one-machine";
 
 const UBUNTU = OperatingSystem.UBUNTU_24_04;
 

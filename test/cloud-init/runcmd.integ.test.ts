@@ -2,9 +2,9 @@ import { spawnSync } from "child_process";
 import { MachineFragment } from "../../lib/machine/machine-fragment";
 import { OperatingSystem } from "../../lib/machine/operating-system";
 import { runWithFakes } from "../fakes/fake-commands";
-import { rendered, runcmdScript } from "../support/cloud-config";
-import { mesosFor, zooKeeperFor } from "../support/example-fragments";
-import { ALL_SYSTEMS, machineOf } from "../support/one-machine";
+import { rendered, runcmdScript } from "../support/formats/cloud-config";
+import { mesosFor, zooKeeperFor } from "../support/inputs/example-fragments";
+import { ALL_SYSTEMS, machineOf } from "../support/stacks/one-machine";
 
 const FRAGMENT: MachineFragment = {
   packages: [{ name: "first" }, { name: "second", version: "1.0-*" }],

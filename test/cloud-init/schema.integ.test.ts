@@ -1,10 +1,10 @@
 import { renderCloudConfig } from "../../lib/cloud-init/render";
 import { MachineFragment } from "../../lib/machine/machine-fragment";
 import { OperatingSystem } from "../../lib/machine/operating-system";
-import { cloudConfigErrors, missingSchema } from "../support/cloud-init-schema";
 import { describeUnless } from "../support/describe-unless";
-import { mesosFor, mirror, zooKeeperFor } from "../support/example-fragments";
-import { ALL_SYSTEMS, machineOf } from "../support/one-machine";
+import { cloudConfigErrors, missingSchema } from "../support/formats/cloud-init-schema";
+import { mesosFor, mirror, zooKeeperFor } from "../support/inputs/example-fragments";
+import { ALL_SYSTEMS, machineOf } from "../support/stacks/one-machine";
 
 const render = (os: OperatingSystem, ...fragments: MachineFragment[]) => renderCloudConfig(machineOf(os, ...fragments));
 

@@ -3,11 +3,11 @@ import { MachineFragment } from "../../lib/machine/machine-fragment";
 import { OperatingSystem } from "../../lib/machine/operating-system";
 import { Secret } from "../../lib/machine/secrets/secret";
 import { runWithFakes } from "../fakes/fake-commands";
-import { rendered, runcmdScript } from "../support/cloud-config";
-import { cloudConfigErrors, missingSchema } from "../support/cloud-init-schema";
 import { describeUnless } from "../support/describe-unless";
-import { ALL_SYSTEMS, machineOf } from "../support/one-machine";
-import { missingSystemdAnalyze, unitComplaints } from "../support/systemd-analyze";
+import { rendered, runcmdScript } from "../support/formats/cloud-config";
+import { cloudConfigErrors, missingSchema } from "../support/formats/cloud-init-schema";
+import { missingSystemdAnalyze, unitComplaints } from "../support/formats/systemd-analyze";
+import { ALL_SYSTEMS, machineOf } from "../support/stacks/one-machine";
 
 const FRAGMENT: MachineFragment = {
   directories: [{ path: "/etc/marathon", mode: "0755", owner: "root" }],

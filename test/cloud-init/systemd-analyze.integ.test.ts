@@ -1,9 +1,9 @@
 import { OperatingSystem } from "../../lib/machine/operating-system";
-import { rendered } from "../support/cloud-config";
 import { describeUnless } from "../support/describe-unless";
-import { zooKeeperFor } from "../support/example-fragments";
-import { ALL_SYSTEMS, machineOf } from "../support/one-machine";
-import { missingSystemdAnalyze, unitComplaints } from "../support/systemd-analyze";
+import { rendered } from "../support/formats/cloud-config";
+import { missingSystemdAnalyze, unitComplaints } from "../support/formats/systemd-analyze";
+import { zooKeeperFor } from "../support/inputs/example-fragments";
+import { ALL_SYSTEMS, machineOf } from "../support/stacks/one-machine";
 
 /** Units and drop-ins of a machine, without placeholders. */
 const unitsOn = (os: OperatingSystem) =>

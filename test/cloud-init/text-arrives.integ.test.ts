@@ -3,9 +3,9 @@ import { parse } from "yaml";
 import { renderCloudConfig } from "../../lib/cloud-init/render";
 import { mergeRoles } from "../../lib/machine/merge";
 import { OperatingSystem } from "../../lib/machine/operating-system";
-import { machineOf } from "../support/one-machine";
-import { readByPyYaml } from "../support/py-yaml";
-import { anyText } from "../support/text";
+import { readByPyYaml } from "../support/formats/py-yaml";
+import { anyText } from "../support/inputs/text";
+import { machineOf } from "../support/stacks/one-machine";
 
 interface Written {
   readonly path: string;

@@ -2,8 +2,8 @@ import { App } from "cdktf";
 import * as mesos from "../../lib";
 import { importMarathon } from "../marathon/applications/stacks";
 import { newStack, Synthesized } from "../support/cluster";
-import { appliedOutputs } from "../support/terraform-outputs";
-import { savedFile } from "../support/user-files";
+import { savedFile } from "../support/inputs/user-files";
+import { appliedOutputs } from "../support/terraform/terraform-outputs";
 import { inputOf, newCluster, warningIds } from "./clusters";
 
 const { is, unique } = mesos.MarathonConstraint;

@@ -1,7 +1,7 @@
 import { TerraformStack } from "cdktf";
 import { MesosCluster, MesosClusterProps } from "../../lib";
 import { newStack, Synthesized } from "../support/cluster";
-import { scriptOf } from "../support/run-step";
+import { scriptOf } from "../support/steps/run-step";
 
 export const PAGER = "arn:aws:sns:eu-west-1:123456789012:pager";
 

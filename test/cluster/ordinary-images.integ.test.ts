@@ -5,8 +5,8 @@ import { ClusterApplicationOptions, Duration, MachineAccess } from "../../lib";
 import { pythonProgram } from "../../lib/bundler/program";
 import { describeUnless } from "../support/describe-unless";
 import { eventually } from "../support/eventually";
-import { pythonPath } from "../support/pythons";
-import { runEach } from "../support/run-each";
+import { pythonPath } from "../support/programs/pythons";
+import { runEach } from "../support/programs/run-each";
 import { freePorts } from "../traefik/running-traefik";
 import { inputOf, newCluster } from "./clusters";
 

@@ -2,7 +2,7 @@ import { TerraformVariable } from "cdktf";
 import { MarathonService, MesosClusterProps, NodePool, Port, TraefikDiscovery } from "../../lib";
 import { withMasters } from "../mesos/clusters";
 import { newNetwork, newStack, Synthesized } from "../support/cluster";
-import { accepting } from "../support/consent";
+import { accepting } from "../support/steps/consent";
 import { newCluster } from "./clusters";
 
 describe("a cluster that is prepared to shrink", () => {

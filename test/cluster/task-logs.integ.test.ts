@@ -15,7 +15,7 @@ import {
   ZooKeeperEnsemble,
 } from "../../lib";
 import { newNetwork, newStack, Synthesized, warningsWithId } from "../support/cluster";
-import { printed } from "../support/descriptions";
+import { printed } from "../support/steps/descriptions";
 import { newCluster, warningIds } from "./clusters";
 
 const IMAGE = { image: "shop:1" };

@@ -3,8 +3,8 @@ import { join } from "path";
 import * as mesos from "../../lib";
 import { pythonProgram } from "../../lib/bundler/program";
 import { newStack, Synthesized } from "../support/cluster";
-import { ENTRY_POINTS } from "../support/entry-points";
-import { removalsOf, scriptIn, scriptParts, withPlainReferences } from "../support/run-step";
+import { ENTRY_POINTS } from "../support/programs/entry-points";
+import { removalsOf, scriptIn, scriptParts, withPlainReferences } from "../support/steps/run-step";
 import { checked } from "./check";
 
 /** Has each kind of step that runs a program. On existing hosts, the inputs have no references. */

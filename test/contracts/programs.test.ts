@@ -1,7 +1,7 @@
 import { basename } from "path";
 import { ELECTION_RISK } from "../../cli/health/releases";
 import { program, pythonProgram } from "../../lib/bundler/program";
-import { ENTRY_POINTS } from "../support/entry-points";
+import { ENTRY_POINTS } from "../support/programs/entry-points";
 import { checked, CONTRACTS, shapeOfSide } from "./check";
 import { Field, fieldsOf, optionsOf, Shape } from "./shapes";
 

@@ -10,7 +10,7 @@ import { promisify } from "util";
 import { pythonProgram } from "../../lib/bundler/program";
 import { FakeAgent } from "../fakes/mesos/fake-agent";
 import { FakeMesos } from "../fakes/mesos/fake-mesos";
-import { pythonPath } from "../support/pythons";
+import { pythonPath } from "../support/programs/pythons";
 import { checked, checkedReport, ProgramName } from "./check";
 
 const server = createServer((_, response) => response.end('{"leader": "node-1:9000"}'));

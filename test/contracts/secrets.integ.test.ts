@@ -3,7 +3,7 @@ import { pythonProgram } from "../../lib/bundler/program";
 import { mayNamePassword, namesPassword } from "../../lib/contracts/secrets/secret-names";
 import { withoutLogin } from "../../lib/contracts/software/software-list";
 import { otherBlocksOf } from "../../lib/testing/other-blocks";
-import { pythonPath, PYTHONS } from "../support/pythons";
+import { pythonPath, PYTHONS } from "../support/programs/pythons";
 import { output } from "../support/tools";
 import { DOUBTFUL_NAMES, LINES, PUBLIC_NAMES, SECRET_NAMES, TEXTS } from "./secret-cases";
 

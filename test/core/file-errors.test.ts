@@ -3,7 +3,7 @@ import * as mesos from "../../lib";
 import { checkPort } from "../../lib/core/ports";
 import { Fixtures } from "../support/api/samples";
 import { Synthesized, warnings } from "../support/cluster";
-import { savedFile } from "../support/user-files";
+import { savedFile } from "../support/inputs/user-files";
 
 const masters = (fixtures: Fixtures, props: object) =>
   new mesos.MesosMasters(fixtures.stack, "Subject", { zooKeeper: fixtures.of("IZooKeeperEnsemble"), size: 1, ...props });

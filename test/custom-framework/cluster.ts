@@ -10,7 +10,7 @@ import {
 } from "../../lib";
 import { SynthesizedCluster } from "../../lib/testing";
 import { newNetwork, newStack } from "../support/cluster";
-import { sourcedByBash } from "../support/environment-file";
+import { sourcedByBash } from "../support/formats/environment-file";
 
 export const credential = (principal: string) => ({ principal, secret: Secret.fromParameter(`/mesos/${principal}`) });
 

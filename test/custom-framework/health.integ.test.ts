@@ -1,9 +1,9 @@
 import { MachineAccess, MesosFrameworkProps } from "../../lib";
 import { HealthCheck } from "../../lib/machine/health-check";
-import { PYTHONS } from "../support/pythons";
-import { health } from "../support/run-health";
-import { withPlainReferences } from "../support/run-step";
-import { steps } from "../support/steps";
+import { PYTHONS } from "../support/programs/pythons";
+import { health } from "../support/programs/run-health";
+import { withPlainReferences } from "../support/steps/run-step";
+import { steps } from "../support/steps/steps";
 import { BATCH, credential, newCluster } from "./cluster";
 
 const access = MachineAccess.ssh({ hostCertificateAuthority: "ssh-ed25519 AAAA" });

@@ -1,7 +1,7 @@
 import { FrameworkProgram, MachineAccess, MesosAgentPool, MesosFrameworkProps, OperatingSystem, Secret } from "../../lib";
 import { Synthesized } from "../support/cluster";
-import { cycleIn } from "../support/cycles";
-import { newHosts } from "../support/hosts";
+import { newHosts } from "../support/stacks/hosts";
+import { cycleIn } from "../support/terraform/cycles";
 import { BATCH, DOWNLOAD, newCluster } from "./cluster";
 
 const secret = Secret.fromParameter("/batch/key");

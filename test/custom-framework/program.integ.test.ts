@@ -1,7 +1,7 @@
 import { execFileSync } from "node:child_process";
 import { randomBytes } from "node:crypto";
 import { FrameworkProgram, SynthesizedCluster } from "../../lib";
-import { savedFile } from "../support/user-files";
+import { savedFile } from "../support/inputs/user-files";
 import { DOWNLOAD, newCluster } from "./cluster";
 
 const START = "/usr/local/sbin/start-framework-batch";

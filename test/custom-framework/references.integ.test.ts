@@ -2,8 +2,8 @@ import { execFileSync } from "node:child_process";
 import { gunzipSync } from "node:zlib";
 import { ref, Token } from "cdktf";
 import { Synthesized } from "../support/cluster";
-import { readByPyYaml } from "../support/py-yaml";
-import { appliedOutputs } from "../support/terraform-outputs";
+import { readByPyYaml } from "../support/formats/py-yaml";
+import { appliedOutputs } from "../support/terraform/terraform-outputs";
 import { newCluster } from "./cluster";
 
 const VALUES = ["db.example.com:5432", "", `it's "$HOME" \`id\` $(id) \\n 1+1 %41 *`, "a\nEND\nruncmd: []\n\n", "\r\u2028é😀"];

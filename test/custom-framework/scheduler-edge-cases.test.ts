@@ -2,8 +2,8 @@ import { FrameworkProgram, MesosFrameworkProps, OperatingSystem } from "../../li
 import { ref, Token } from "../../lib/core/terraform";
 import { resolveScheduler, SchedulerCluster } from "../../lib/custom-framework/scheduler-model";
 import { schedulerRole } from "../../lib/custom-framework/scheduler-role";
-import { casesOf, NO_SECRET, SECRET, testValues } from "../support/edge-cases";
-import { MACHINE } from "../support/one-machine";
+import { casesOf, NO_SECRET, SECRET, testValues } from "../support/inputs/edge-cases";
+import { MACHINE } from "../support/stacks/one-machine";
 import { BATCH, credential } from "./cluster";
 
 const CLUSTER: SchedulerCluster = {

@@ -1,8 +1,8 @@
 import { join } from "path";
 import { PROJECT } from "../../scripts/embedded-aws/folders";
 import { pythonWithMoto } from "../../scripts/embedded-aws/python";
+import { savedDirectory } from "../support/inputs/user-files";
 import { output } from "../support/tools";
-import { savedDirectory } from "../support/user-files";
 
 /** Runs Python beside the emulator's cache. `served` has the vendor's status and body for each file name, and is `None` without a route. */
 function withCache(script: string): unknown {

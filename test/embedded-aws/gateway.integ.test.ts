@@ -1,8 +1,8 @@
 import { join } from "path";
 import { PROJECT } from "../../scripts/embedded-aws/folders";
 import { pythonWithMoto } from "../../scripts/embedded-aws/python";
+import { savedDirectory } from "../support/inputs/user-files";
 import { output } from "../support/tools";
-import { savedDirectory } from "../support/user-files";
 
 const DIGEST = "1".repeat(64);
 const MANIFEST_TYPE = "application/vnd.oci.image.index.v1+json";

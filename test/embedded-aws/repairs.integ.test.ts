@@ -2,7 +2,7 @@ import { copyFileSync, mkdtempSync, rmSync } from "fs";
 import { tmpdir } from "os";
 import { join } from "path";
 import { describeWithAws } from "../support/embedded-aws";
-import { Terraform } from "../support/terraform";
+import { Terraform } from "../support/terraform/terraform";
 
 describeWithAws("the embedded AWS", (aws) => {
   let directory: string;

@@ -14,8 +14,8 @@ import {
 import { join } from "path";
 import { PROJECT } from "../../scripts/embedded-aws/folders";
 import { providerOf } from "../../scripts/embedded-aws/providers";
+import { savedDirectory } from "../support/inputs/user-files";
 import { pathOf } from "../support/tools";
-import { savedDirectory } from "../support/user-files";
 
 const PACKAGE = "registry.terraform.io/hashicorp/null/3.2.4/linux_amd64";
 

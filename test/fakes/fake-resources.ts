@@ -1,7 +1,7 @@
 import { TerraformStack } from "cdktf";
 import { NodePool } from "../../lib";
 import { Synthesized } from "../support/cluster";
-import { dependenciesOf } from "../support/cycles";
+import { dependenciesOf } from "../support/terraform/cycles";
 
 interface Block {
   readonly "//": { readonly metadata: { readonly path: string } };

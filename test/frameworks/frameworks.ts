@@ -1,7 +1,7 @@
 import { JavaRuntime, OperatingSystem } from "../../lib";
 import { FrameworkCluster } from "../../lib/frameworks/framework-model";
 import { LIBRARY } from "../marathon/marathons";
-import { SECRET } from "../support/edge-cases";
+import { SECRET } from "../support/inputs/edge-cases";
 
 const operatingSystem = OperatingSystem.UBUNTU_24_04;
 

@@ -5,7 +5,7 @@ import { Secret } from "../../lib";
 import { stateUrl, stateUrlVariable } from "../../lib/frameworks/framework-role";
 import { writeSecretFiles } from "../fakes/secrets/write-secret-files";
 import { describeUnless } from "../support/describe-unless";
-import { missingSystemdReader, readBySystemd } from "../support/environment-file";
+import { missingSystemdReader, readBySystemd } from "../support/formats/environment-file";
 import { inFolder } from "../support/tools";
 
 describeUnless(missingSystemdReader, "the URL of the state, with special characters in user and password", () => {

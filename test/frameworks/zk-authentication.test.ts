@@ -2,7 +2,7 @@ import { OperatingSystem, Secret, ZkAuthentication } from "../../lib";
 import { SynthesizedCluster, SynthesizedMachine } from "../../lib/testing";
 import { archive as marathon, mesosphere, options, variablesOf, withMarathon } from "../marathon/marathons";
 import { archive as metronome, withMetronome } from "../metronome/metronomes";
-import { settingsOf } from "../support/unit-file";
+import { settingsOf } from "../support/formats/unit-file";
 
 const zkAuthentication = { username: "state", password: Secret.fromParameter("/zookeeper/state") };
 const AT = "@master-1.mesos.example.internal:2181";

@@ -1,7 +1,7 @@
 import { program } from "../../lib/bundler/program";
 import { Synthesized } from "../support/cluster";
 import { read } from "../support/manual";
-import { clusterForTeams, SHOP } from "../support/team-machine";
+import { clusterForTeams, SHOP } from "../support/stacks/team-machine";
 import { DEPLOY_POLICY } from "./deploy-policy";
 import { ACCOUNT, applied, arn, Call, wrongDecisions } from "./evaluator";
 

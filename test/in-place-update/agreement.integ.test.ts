@@ -7,8 +7,8 @@ import { isRelease } from "../../lib/machine/software/releases";
 import { missingForSandbox, Run, Sandbox } from "../fakes/sandbox";
 import { describeUnless } from "../support/describe-unless";
 import { IS_LONG_RUN } from "../support/long-run";
-import { machineConfigs } from "../support/machine-configs";
 import { SCENARIOS } from "../support/scenarios";
+import { machineConfigs } from "../support/stacks/machine-configs";
 import { inFolder } from "../support/tools";
 
 /** The result of a run without the lines that differ. */

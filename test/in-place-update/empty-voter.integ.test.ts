@@ -7,9 +7,9 @@ import { ZooKeeperHealth } from "../../lib/machine/health-check";
 import { FAKE_CLOCK } from "../fakes/fake-clock";
 import { FakeEnsemble, member } from "../fakes/health/ensemble";
 import { PORT } from "../fakes/health/fake-server";
-import { pythonPath, PYTHONS } from "../support/pythons";
-import { health, timingOut } from "../support/run-health";
-import { savedDirectory } from "../support/user-files";
+import { savedDirectory } from "../support/inputs/user-files";
+import { pythonPath, PYTHONS } from "../support/programs/pythons";
+import { health, timingOut } from "../support/programs/run-health";
 
 // Other suites run at the same time, so each uses its own addresses.
 const fake = new FakeEnsemble(["127.78.84.1", "127.78.84.2", "127.78.84.3"], PORT);

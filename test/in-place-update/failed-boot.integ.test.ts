@@ -3,7 +3,7 @@ import { MachineFragment } from "../../lib/machine/machine-fragment";
 import { missingForSandbox, Sandbox } from "../fakes/sandbox";
 import { exists, file, MARATHON, MASTER, OS, scriptOf, scriptWith, text } from "../fakes/sandbox/changed";
 import { describeUnless } from "../support/describe-unless";
-import { machineOf } from "../support/one-machine";
+import { machineOf } from "../support/stacks/one-machine";
 import { inFolder } from "../support/tools";
 
 const LOG = "/var/log/cloud-init-output.log";

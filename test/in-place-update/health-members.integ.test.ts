@@ -5,9 +5,9 @@ import { MesosMasterHealth, ZooKeeperHealth } from "../../lib/machine/health-che
 import { FakeEnsemble, member } from "../fakes/health/ensemble";
 import { FakeServer, PORT } from "../fakes/health/fake-server";
 import { startMaster } from "../fakes/health/masters";
-import { Members, MEMBERS_CHANGES } from "../support/membership-changes";
-import { PYTHONS } from "../support/pythons";
-import { health, HealthRun } from "../support/run-health";
+import { PYTHONS } from "../support/programs/pythons";
+import { health, HealthRun } from "../support/programs/run-health";
+import { Members, MEMBERS_CHANGES } from "../support/steps/membership-changes";
 
 // Other suites run at the same time, so each uses its own addresses.
 const fake = new FakeEnsemble(["127.78.4.1", "127.78.4.2", "127.78.4.3"], PORT);

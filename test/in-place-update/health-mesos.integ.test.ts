@@ -4,8 +4,8 @@ import { join } from "path";
 import { MesosAgentHealth, MesosMasterHealth } from "../../lib/machine/health-check";
 import { FakeServer, PORT } from "../fakes/health/fake-server";
 import { FakeMaster, startMaster } from "../fakes/health/masters";
-import { PYTHONS } from "../support/pythons";
-import { health, HealthRun } from "../support/run-health";
+import { PYTHONS } from "../support/programs/pythons";
+import { health, HealthRun } from "../support/programs/run-health";
 
 // Other suites run at the same time, so each uses its own addresses.
 const HOSTS = ["127.78.1.1", "127.78.1.2", "127.78.1.3"];

@@ -2,8 +2,8 @@ import { rmSync, utimesSync, writeFileSync } from "fs";
 import { join } from "path";
 import { HttpHealth, PortHealth } from "../../lib/machine/health-check";
 import { FakeServer, PORT } from "../fakes/health/fake-server";
-import { PYTHONS } from "../support/pythons";
-import { health } from "../support/run-health";
+import { PYTHONS } from "../support/programs/pythons";
+import { health } from "../support/programs/run-health";
 import { temporaryFolder } from "../support/tools";
 
 // Other suites run at the same time, so each uses its own addresses.

@@ -6,8 +6,8 @@ import { MesosMasterHealth, ZooKeeperHealth } from "../../lib/machine/health-che
 import { FakeEnsemble, member } from "../fakes/health/ensemble";
 import { FakeServer, PORT } from "../fakes/health/fake-server";
 import { startMaster } from "../fakes/health/masters";
-import { pythonPath, PYTHONS } from "../support/pythons";
-import { health, timingOut } from "../support/run-health";
+import { pythonPath, PYTHONS } from "../support/programs/pythons";
+import { health, timingOut } from "../support/programs/run-health";
 
 // Other suites run at the same time, so each uses its own addresses.
 const fake = new FakeEnsemble(["127.78.21.1", "127.78.21.2", "127.78.21.3"], PORT);

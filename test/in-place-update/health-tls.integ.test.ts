@@ -4,9 +4,9 @@ import { join } from "path";
 import { HealthTls, MesosMasterHealth } from "../../lib/machine/health-check";
 import { FakeServer, PORT } from "../fakes/health/fake-server";
 import { startMaster } from "../fakes/health/masters";
-import { Certificate, newCertificate } from "../support/certificate";
-import { PYTHONS } from "../support/pythons";
-import { health } from "../support/run-health";
+import { Certificate, newCertificate } from "../support/keys/certificate";
+import { PYTHONS } from "../support/programs/pythons";
+import { health } from "../support/programs/run-health";
 
 // Other suites run at the same time, so each uses its own addresses.
 const URL = `https://localhost:${PORT}`;

@@ -2,8 +2,8 @@ import { Socket } from "net";
 import { ZooKeeperHealth } from "../../lib/machine/health-check";
 import { FakeEnsemble, member } from "../fakes/health/ensemble";
 import { PORT } from "../fakes/health/fake-server";
-import { PYTHONS } from "../support/pythons";
-import { health, HealthRun } from "../support/run-health";
+import { PYTHONS } from "../support/programs/pythons";
+import { health, HealthRun } from "../support/programs/run-health";
 
 // Other suites run at the same time, so each uses its own addresses.
 const fake = new FakeEnsemble(["127.78.0.1", "127.78.0.2", "127.78.0.3", "127.78.0.4", "127.78.0.5"], PORT);

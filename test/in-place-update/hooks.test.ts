@@ -3,8 +3,8 @@ import { updateLibrary } from "../../lib/in-place-update/preamble";
 import { renderScript } from "../../lib/in-place-update/render-script";
 import { adoptingStack } from "../fakes/adopt/hand-built";
 import { OS } from "../fakes/sandbox/changed";
-import { machineConfigs } from "../support/machine-configs";
 import { SCENARIOS } from "../support/scenarios";
+import { machineConfigs } from "../support/stacks/machine-configs";
 
 const [LIBRARY] = updateLibrary(OS);
 const HOOKS: string[] = program("update/steps.sh").match(/\w+(?=\(\) \{ :; \})/g) ?? [];

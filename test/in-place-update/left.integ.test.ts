@@ -4,7 +4,7 @@ import { MachineFragment } from "../../lib/machine/machine-fragment";
 import { missingForSandbox, Sandbox } from "../fakes/sandbox";
 import { exists, failingAt, file, OS, scriptOf, service } from "../fakes/sandbox/changed";
 import { describeUnless } from "../support/describe-unless";
-import { machineOf } from "../support/one-machine";
+import { machineOf } from "../support/stacks/one-machine";
 import { inFolder } from "../support/tools";
 
 /** A machine that cloud-init or a script created. */

@@ -3,7 +3,7 @@ import { OperatingSystem } from "../../lib/machine/operating-system";
 import { missingForSandbox, Run, Sandbox } from "../fakes/sandbox";
 import { service } from "../fakes/sandbox/changed";
 import { describeUnless } from "../support/describe-unless";
-import { machineOf } from "../support/one-machine";
+import { machineOf } from "../support/stacks/one-machine";
 import { inFolder } from "../support/tools";
 
 describeUnless(missingForSandbox, "a machine with CentOS 7 while another program uses yum", () => {

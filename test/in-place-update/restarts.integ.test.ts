@@ -3,7 +3,7 @@ import { MachineDownload, MachineFragment } from "../../lib/machine/machine-frag
 import { missingForSandbox, Sandbox } from "../fakes/sandbox";
 import { file, MARATHON, MASTER, OS, scriptOf, secret } from "../fakes/sandbox/changed";
 import { describeUnless } from "../support/describe-unless";
-import { machineOf } from "../support/one-machine";
+import { machineOf } from "../support/stacks/one-machine";
 import { inFolder } from "../support/tools";
 
 const archive = (url: string, digit: string): MachineDownload[] => [

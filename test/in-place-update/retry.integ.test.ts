@@ -4,7 +4,7 @@ import { withOutbound } from "../../lib/machine/outbound";
 import { missingForSandbox, Sandbox } from "../fakes/sandbox";
 import { file, OS, scriptOf, scriptWith, service, text } from "../fakes/sandbox/changed";
 import { describeUnless } from "../support/describe-unless";
-import { machineOf } from "../support/one-machine";
+import { machineOf } from "../support/stacks/one-machine";
 import { inFolder } from "../support/tools";
 
 const docker = (version: string): MachineFragment => ({

@@ -3,7 +3,7 @@ import { PackageRepository, RepositoryKey } from "../../lib/packages";
 import { missingForSandbox, Run, Sandbox } from "../fakes/sandbox";
 import { OS, scriptOf, service } from "../fakes/sandbox/changed";
 import { describeUnless } from "../support/describe-unless";
-import { KEY } from "../support/signing-key";
+import { KEY } from "../support/keys/signing-key";
 import { inFolder } from "../support/tools";
 
 const URL = "https://mirror.example.com/key.asc";

@@ -1,6 +1,6 @@
 import { Duration, JenkinsAgentNetworking, JenkinsAgentTemplate, Size } from "../../lib";
 import { agentTimeout, resolveTemplates } from "../../lib/jenkins/agents/agent-template-model";
-import { casesOf, testValues } from "../support/edge-cases";
+import { casesOf, testValues } from "../support/inputs/edge-cases";
 
 const OLD = "1.0.0";
 const DOCKER = { dockerImage: "maven" };

@@ -1,7 +1,7 @@
 import { Fn, TerraformVariable } from "cdktf";
 import { ClusterNetwork, JenkinsMesos, MesosMasters, SynthesizedCluster, ZooKeeperEnsemble } from "../../lib";
 import { newStack, Synthesized } from "../support/cluster";
-import { newHosts } from "../support/hosts";
+import { newHosts } from "../support/stacks/hosts";
 import { LEAST, machineOf, OWN_TLS, withJenkins, withOldJenkins } from "./jenkinses";
 
 const ADDRESS = { domainName: "ci.example.com", hostedZoneId: "Z0123456789" };

@@ -1,6 +1,6 @@
 import { JenkinsMesosProps, OperatingSystem, Size } from "../../lib";
 import { resolveJenkins } from "../../lib/jenkins/jenkins-model";
-import { casesOf, NO_SECRET, testValues } from "../support/edge-cases";
+import { casesOf, NO_SECRET, testValues } from "../support/inputs/edge-cases";
 import { LEAST } from "./jenkinses";
 import { fragment, model, PATH, pluginsFor } from "./models";
 

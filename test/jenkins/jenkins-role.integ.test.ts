@@ -5,10 +5,10 @@ import { JenkinsPlugins, OperatingSystem, Secret } from "../../lib";
 import { renderCloudConfig } from "../../lib/cloud-init/render";
 import { JenkinsModel } from "../../lib/jenkins/jenkins-model";
 import { describeUnless } from "../support/describe-unless";
-import { machineOf, MACHINE } from "../support/one-machine";
-import { missingSystemdAnalyze, unitComplaints } from "../support/systemd-analyze";
+import { missingSystemdAnalyze, unitComplaints } from "../support/formats/systemd-analyze";
+import { settingsOf } from "../support/formats/unit-file";
+import { machineOf, MACHINE } from "../support/stacks/one-machine";
 import { inFolder } from "../support/tools";
-import { settingsOf } from "../support/unit-file";
 import { fileOf, fragment, model, pluginsFor } from "./models";
 
 const { UBUNTU_16_04, UBUNTU_24_04, CENTOS_7 } = OperatingSystem;

@@ -3,7 +3,7 @@ import { parse } from "yaml";
 import { Duration, JenkinsAgentMode, JenkinsAgentNetworking, OperatingSystem, Size } from "../../lib";
 import { FIRST_CONFIGURATION } from "../../lib/jenkins/controller/start-scripts";
 import { xmlDocument } from "../../lib/machine/files/xml";
-import { readXml, XmlNode } from "../support/py-xml";
+import { readXml, XmlNode } from "../support/formats/py-xml";
 import { fileOf, fragment, model, pluginsFor } from "./models";
 
 /** Contains a character that XML escapes. */

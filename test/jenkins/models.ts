@@ -3,7 +3,7 @@ import { javaForJenkins } from "../../lib/jenkins/controller/java-for-jenkins";
 import { jenkinsRole } from "../../lib/jenkins/controller/jenkins-role";
 import { JenkinsModel, resolveJenkins } from "../../lib/jenkins/jenkins-model";
 import { MachineFragment } from "../../lib/machine/machine-fragment";
-import { MACHINE } from "../support/one-machine";
+import { MACHINE } from "../support/stacks/one-machine";
 import { LEAST, plugin } from "./jenkinses";
 
 export const PATH = "Stack/Jenkins";

@@ -3,9 +3,9 @@ import { pipelinesScript } from "../../lib/jenkins/jobs/pipeline-files";
 import { missingGroovy } from "../fakes/jenkins/run-scripts";
 import { Synthesized, warnings } from "../support/cluster";
 import { describeUnless } from "../support/describe-unless";
-import { readXml, XmlNode } from "../support/py-xml";
+import { readXml, XmlNode } from "../support/formats/py-xml";
+import { savedDirectory } from "../support/inputs/user-files";
 import { output } from "../support/tools";
-import { savedDirectory } from "../support/user-files";
 import { plugin, withJenkins } from "./jenkinses";
 import { fileOf, fragment, model } from "./models";
 

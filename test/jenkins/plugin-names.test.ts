@@ -2,7 +2,7 @@ import { JenkinsMesosProps, JenkinsPackages, JenkinsPlugins } from "../../lib";
 import { requestPlugins } from "../../lib/jenkins/plugins/plugin-request";
 import { pluginLockFor, release, RELEASES } from "../fakes/vendors/update-center";
 import { Synthesized } from "../support/cluster";
-import { savedFile } from "../support/user-files";
+import { savedFile } from "../support/inputs/user-files";
 import { plugin, withJenkins } from "./jenkinses";
 
 const GIT = { pluginNames: ["git", "workflow-job"] };

@@ -4,9 +4,9 @@ import { dirname } from "path";
 import { Duration } from "../../lib";
 import { missingGroovy } from "../fakes/jenkins/run-scripts";
 import { RunningJenkins } from "../fakes/jenkins/running-jenkins";
-import { Certificate, certificateOf, newAuthority } from "../support/certificate";
 import { describeUnless } from "../support/describe-unless";
 import { eventually } from "../support/eventually";
+import { Certificate, certificateOf, newAuthority } from "../support/keys/certificate";
 import { output, temporaryFolder } from "../support/tools";
 import { machineOf, withClosedJenkins, withJenkins, withOldJenkins } from "./jenkinses";
 

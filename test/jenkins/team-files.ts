@@ -1,6 +1,6 @@
 import { configurationWarnings } from "../../lib/jenkins/casc/warnings";
 import { JenkinsMesosProps } from "../../lib/jenkins/jenkins-mesos-props";
-import { savedFile } from "../support/user-files";
+import { savedFile } from "../support/inputs/user-files";
 import { withJenkins } from "./jenkinses";
 import { model } from "./models";
 

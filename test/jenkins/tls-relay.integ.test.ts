@@ -5,9 +5,9 @@ import { dirname, join } from "path";
 import { promisify } from "util";
 import { missingGroovy } from "../fakes/jenkins/run-scripts";
 import { RunningJenkins } from "../fakes/jenkins/running-jenkins";
-import { Certificate, certificateOf, newAuthority } from "../support/certificate";
 import { describeUnless } from "../support/describe-unless";
 import { eventually } from "../support/eventually";
+import { Certificate, certificateOf, newAuthority } from "../support/keys/certificate";
 import { output, temporaryFolder } from "../support/tools";
 import { machineOf, OWN_TLS, withJenkins } from "./jenkinses";
 

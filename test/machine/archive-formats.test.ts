@@ -2,7 +2,7 @@ import { MetronomeService, OperatingSystem } from "../../lib";
 import { allPackages } from "../../lib/machine/machine-contents";
 import { Download } from "../../lib/machine/machine-fragment";
 import { cluster, SHA256, smallCluster } from "../marathon/marathons";
-import { machineOf } from "../support/one-machine";
+import { machineOf } from "../support/stacks/one-machine";
 
 const { CENTOS_7, DEBIAN_12 } = OperatingSystem;
 

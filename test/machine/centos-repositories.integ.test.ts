@@ -4,9 +4,9 @@ import { join } from "path";
 import { renderScript } from "../../lib/in-place-update/render-script";
 import { OperatingSystem } from "../../lib/machine/operating-system";
 import { centosRepositories } from "../../lib/machine/software/repository-files";
-import { rendered } from "../support/cloud-config";
-import { mesosFor } from "../support/example-fragments";
-import { ALL_SYSTEMS, machineOf } from "../support/one-machine";
+import { rendered } from "../support/formats/cloud-config";
+import { mesosFor } from "../support/inputs/example-fragments";
+import { ALL_SYSTEMS, machineOf } from "../support/stacks/one-machine";
 import { inFolder } from "../support/tools";
 
 const { CENTOS_7 } = OperatingSystem;

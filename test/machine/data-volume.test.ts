@@ -1,6 +1,6 @@
 import { dataVolumeUnit, volumeMountUnit, MOUNT_SCRIPT } from "../../lib/machine/data-volume";
 import { placeholder, volumeIdPlaceholder } from "../../lib/machine/placeholders";
-import { readUnit, settingsOf } from "../support/unit-file";
+import { readUnit, settingsOf } from "../support/formats/unit-file";
 
 const VOLUME = { name: "zookeeper", mountPoint: "/var/lib/zookeeper", mode: "0750", owner: "zookeeper", before: "zookeeper" };
 

@@ -2,7 +2,7 @@ import { spawnSync } from "child_process";
 import fc from "fast-check";
 import { dearmor } from "../../lib/machine/software/repository-files";
 import { describeUnless } from "../support/describe-unless";
-import { armored, KEY } from "../support/signing-key";
+import { armored, KEY } from "../support/keys/signing-key";
 import { missingTools } from "../support/tools";
 
 const binary = (text: string) => Buffer.from(dearmor(text), "base64");

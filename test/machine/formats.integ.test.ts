@@ -2,9 +2,9 @@ import { execFileSync } from "child_process";
 import fc from "fast-check";
 import { environmentAssignments, javaProperties, shellVariables, shellQuote } from "../../lib/machine/files/formats";
 import { describeUnless } from "../support/describe-unless";
-import { missingSystemdReader, readBySystemd, sourcedByBash } from "../support/environment-file";
-import { readProperties } from "../support/java-properties";
-import { anyText } from "../support/text";
+import { missingSystemdReader, readBySystemd, sourcedByBash } from "../support/formats/environment-file";
+import { readProperties } from "../support/formats/java-properties";
+import { anyText } from "../support/inputs/text";
 
 test("writes values that java.util.Properties reads unchanged", () => {
   fc.assert(

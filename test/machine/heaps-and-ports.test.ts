@@ -3,7 +3,7 @@ import { Size } from "../../lib";
 import { Heap, MachineFragment } from "../../lib/machine/machine-fragment";
 import { mergeRoles } from "../../lib/machine/merge";
 import { OperatingSystem } from "../../lib/machine/operating-system";
-import { MACHINE, machineOf } from "../support/one-machine";
+import { MACHINE, machineOf } from "../support/stacks/one-machine";
 
 const merge = (memory: Size | undefined, ...fragments: MachineFragment[]) => {
   const roles = fragments.map((fragment, index) => ({ name: `Stack/Role${index}`, configure: () => fragment }));

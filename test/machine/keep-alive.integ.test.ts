@@ -4,7 +4,7 @@ import { pythonProgram } from "../../lib/bundler/program";
 import { SynthesizedCluster } from "../../lib/testing";
 import { newNetwork, newStack, warnings } from "../support/cluster";
 import { describeUnless } from "../support/describe-unless";
-import { pythonPath } from "../support/pythons";
+import { pythonPath } from "../support/programs/pythons";
 
 const archive = (version: string) =>
   ZooKeeperPackages.archive({ version, url: "https://example.com/zookeeper.tar.gz", sha256: "a".repeat(64) });

@@ -2,8 +2,8 @@ import { renderScript } from "../../lib/in-place-update/render-script";
 import { rolloutTriggers } from "../../lib/machine/machine-contents";
 import { MachineFragment } from "../../lib/machine/machine-fragment";
 import { OperatingSystem } from "../../lib/machine/operating-system";
-import { mirror } from "../support/example-fragments";
-import { machineOf } from "../support/one-machine";
+import { mirror } from "../support/inputs/example-fragments";
+import { machineOf } from "../support/stacks/one-machine";
 
 const OS = OperatingSystem.DEBIAN_12;
 

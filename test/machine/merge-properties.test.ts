@@ -2,7 +2,7 @@ import fc from "fast-check";
 import { renderCloudConfig } from "../../lib/cloud-init/render";
 import { MachineFragment } from "../../lib/machine/machine-fragment";
 import { mergeRoles } from "../../lib/machine/merge";
-import { ALL_SYSTEMS, MACHINE } from "../support/one-machine";
+import { ALL_SYSTEMS, MACHINE } from "../support/stacks/one-machine";
 
 const word = fc.constantFrom("mesos", "zookeeper", "marathon", "a", "b", "c.d", "Z");
 const text = fc.string({ maxLength: 10 });

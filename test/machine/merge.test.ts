@@ -1,7 +1,7 @@
 import { MachineFragment } from "../../lib/machine/machine-fragment";
 import { mergeRoles } from "../../lib/machine/merge";
 import { OperatingSystem } from "../../lib/machine/operating-system";
-import { MACHINE, machineOf } from "../support/one-machine";
+import { MACHINE, machineOf } from "../support/stacks/one-machine";
 
 const merged = (...fragments: MachineFragment[]) => machineOf(OperatingSystem.DEBIAN_12, ...fragments);
 

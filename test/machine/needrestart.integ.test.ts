@@ -2,7 +2,7 @@ import { machineFiles } from "../../lib/machine/machine-contents";
 import { Service } from "../../lib/machine/machine-fragment";
 import { OperatingSystem } from "../../lib/machine/operating-system";
 import { describeUnless } from "../support/describe-unless";
-import { ALL_SYSTEMS, machineOf } from "../support/one-machine";
+import { ALL_SYSTEMS, machineOf } from "../support/stacks/one-machine";
 import { missingTools, output } from "../support/tools";
 
 const settingsOn = (os: OperatingSystem, ...services: Service[]) =>

@@ -2,7 +2,7 @@ import { volumesAsDirectories } from "../../lib/machine/data-volume";
 import { machineFiles } from "../../lib/machine/machine-contents";
 import { mergeRoles } from "../../lib/machine/merge";
 import { OperatingSystem } from "../../lib/machine/operating-system";
-import { MACHINE } from "../support/one-machine";
+import { MACHINE } from "../support/stacks/one-machine";
 
 test("replaces data volumes with directories", () => {
   const role = {

@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { placeholder, hasTerraformReference, fillPlaceholders, volumeIdPlaceholder } from "../../lib/machine/placeholders";
-import { anyText } from "../support/text";
+import { anyText } from "../support/inputs/text";
 
 test("replaces placeholders by name", () => {
   const text = `ip=${placeholder("private_ip")} disk=${placeholder(volumeIdPlaceholder("mesos-master"))}`;

@@ -1,6 +1,6 @@
 import { OperatingSystem, PackageFormat } from "../../lib/machine/operating-system";
 import { aptPreferences, usesApt } from "../../lib/machine/software/repository-files";
-import { ALL_SYSTEMS } from "../support/one-machine";
+import { ALL_SYSTEMS } from "../support/stacks/one-machine";
 
 /** apt_preferences(5): stanzas between blank lines, each with these three fields. */
 function readPreferences(text: string): Array<Record<string, string>> {

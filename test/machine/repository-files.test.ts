@@ -1,7 +1,7 @@
 import { Repository } from "../../lib/machine/machine-fragment";
 import { OperatingSystem } from "../../lib/machine/operating-system";
 import { renderRepository } from "../../lib/machine/software/repository-files";
-import { KEY } from "../support/signing-key";
+import { KEY } from "../support/keys/signing-key";
 
 const APT = {
   kind: "apt",

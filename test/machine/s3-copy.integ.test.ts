@@ -6,7 +6,7 @@ import { OperatingSystem } from "../../lib";
 import { s3CopyFile } from "../../lib/machine/software/s3-downloads";
 import { EmbeddedAws } from "../../scripts/embedded-aws/embedded-aws";
 import { FakeAws } from "../fakes/secrets/fake-aws";
-import { pythonPath, PYTHONS } from "../support/pythons";
+import { pythonPath, PYTHONS } from "../support/programs/pythons";
 import { HANGS, temporaryFolder } from "../support/tools";
 
 describe("s3-copy", () => {

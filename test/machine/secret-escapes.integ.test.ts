@@ -6,10 +6,10 @@ import { SecretFile, SecretText } from "../../lib/machine/machine-fragment";
 import { Secret } from "../../lib/machine/secrets/secret";
 import { writeSecretFiles } from "../fakes/secrets/write-secret-files";
 import { describeUnless } from "../support/describe-unless";
-import { missingSystemdReader, readBySystemd, sourcedByBash } from "../support/environment-file";
-import { missingJaasReader, readByJava } from "../support/jaas";
-import { pythonNamed, pythonPath, PYTHONS } from "../support/pythons";
-import { anyText } from "../support/text";
+import { missingSystemdReader, readBySystemd, sourcedByBash } from "../support/formats/environment-file";
+import { missingJaasReader, readByJava } from "../support/formats/jaas";
+import { anyText } from "../support/inputs/text";
+import { pythonNamed, pythonPath, PYTHONS } from "../support/programs/pythons";
 import { inFolder, output } from "../support/tools";
 
 const READ_XML =

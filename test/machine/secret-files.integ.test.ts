@@ -7,9 +7,9 @@ import { Secret } from "../../lib/machine/secrets/secret";
 import { SECRETS_ERROR_PATTERN, renderSecrets } from "../../lib/machine/secrets/secret-files";
 import { FakeAws } from "../fakes/secrets/fake-aws";
 import { writeSecretFiles } from "../fakes/secrets/write-secret-files";
-import { PYTHONS } from "../support/pythons";
+import { readUnit } from "../support/formats/unit-file";
+import { PYTHONS } from "../support/programs/pythons";
 import { inFolder, output } from "../support/tools";
-import { readUnit } from "../support/unit-file";
 
 const ARN = "arn:aws:secretsmanager:us-east-1:123456789012:secret:db-AbCdEf";
 const parameter = (name: string, escape?: SecretText["escape"]): SecretText => ({

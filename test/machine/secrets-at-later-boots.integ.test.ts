@@ -5,7 +5,7 @@ import { SecretFile } from "../../lib/machine/machine-fragment";
 import { Secret } from "../../lib/machine/secrets/secret";
 import { FakeAws, Setup } from "../fakes/secrets/fake-aws";
 import { BootOptions, writeSecretFiles } from "../fakes/secrets/write-secret-files";
-import { PYTHONS } from "../support/pythons";
+import { PYTHONS } from "../support/programs/pythons";
 
 const YESTERDAY = new Date(Date.now() - 86_400_000);
 const TOMORROW = new Date(Date.now() + 86_400_000);

@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { systemdUnit } from "../../lib/machine/files/formats";
-import { readUnit } from "../support/unit-file";
+import { readUnit } from "../support/formats/unit-file";
 
 test("writes sections and settings in the given order", () => {
   const unit = systemdUnit({

@@ -15,10 +15,10 @@ import { withUpstartJobs } from "../../lib/machine/services/upstart";
 import { missingForSandbox, Sandbox } from "../fakes/sandbox";
 import { newNetwork, newStack, warnings } from "../support/cluster";
 import { describeUnless } from "../support/describe-unless";
-import { emptyStack, newHosts } from "../support/hosts";
-import { machineConfigs } from "../support/machine-configs";
-import { machineOf } from "../support/one-machine";
 import { trusty } from "../support/scenarios/systems";
+import { emptyStack, newHosts } from "../support/stacks/hosts";
+import { machineConfigs } from "../support/stacks/machine-configs";
+import { machineOf } from "../support/stacks/one-machine";
 import { temporaryFolder } from "../support/tools";
 
 const operatingSystem = OperatingSystem.UBUNTU_14_04;

@@ -3,8 +3,8 @@ import { renderCloudConfig } from "../../lib/cloud-init/render";
 import { isYamlSafe } from "../../lib/machine/files/formats";
 import { OperatingSystem } from "../../lib/machine/operating-system";
 import { placeholder } from "../../lib/machine/placeholders";
-import { machineOf } from "../support/one-machine";
-import { anyText } from "../support/text";
+import { anyText } from "../support/inputs/text";
+import { machineOf } from "../support/stacks/one-machine";
 
 test.each(["", "\n", "\ttab\n", "${A} %{B} $$ \"'\\", "äöü ß ✓ 漢字 각\n", "नमस्ते", "a\u00a0b", "\ue000private_ip\ue001\n"])(
   "keeps %j as text",

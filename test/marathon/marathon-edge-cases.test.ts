@@ -3,8 +3,8 @@ import { FrameworkCluster } from "../../lib/frameworks/framework-model";
 import { checkMarathonSettings, resolveMarathon } from "../../lib/marathon/marathon-model";
 import { marathonRole } from "../../lib/marathon/marathon-role";
 import { CLUSTER, SOFTWARE, TLS, ZK_CREDENTIALS } from "../frameworks/frameworks";
-import { casesOf, contentOf, kept, NO_SECRET, SECRET, testValues } from "../support/edge-cases";
-import { MACHINE } from "../support/one-machine";
+import { casesOf, contentOf, kept, NO_SECRET, SECRET, testValues } from "../support/inputs/edge-cases";
+import { MACHINE } from "../support/stacks/one-machine";
 import { archive, machine as synthesizedMachine, mesosphere } from "./marathons";
 
 const PATH = "Stack/Marathon";

@@ -13,7 +13,7 @@ import {
   ZooKeeperEnsemble,
 } from "../../lib";
 import { SynthesizedCluster, SynthesizedMachine } from "../../lib/testing";
-import { sourcedByBash } from "../support/environment-file";
+import { sourcedByBash } from "../support/formats/environment-file";
 import { archive, cluster, LIBRARY, machine, mesosphere, options, smallCluster, variablesOf, withMarathon } from "./marathons";
 
 const { UBUNTU_16_04 } = OperatingSystem;

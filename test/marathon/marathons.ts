@@ -15,7 +15,7 @@ import {
 } from "../../lib";
 import { SynthesizedCluster, SynthesizedMachine } from "../../lib/testing";
 import { newNetwork, newStack } from "../support/cluster";
-import { sourcedByBash } from "../support/environment-file";
+import { sourcedByBash } from "../support/formats/environment-file";
 
 export const SHA256 = "5".repeat(64);
 

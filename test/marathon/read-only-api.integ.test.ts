@@ -4,9 +4,9 @@ import { request as tlsRequest } from "https";
 import { connect } from "net";
 import { text } from "stream/consumers";
 import { FakeMarathon } from "../fakes/marathon/fake-marathon";
-import { newCertificate } from "../support/certificate";
-import { PYTHONS } from "../support/pythons";
-import { ProxyOptions, RunningProxy, startProxy } from "../support/read-only-proxy";
+import { newCertificate } from "../support/keys/certificate";
+import { PYTHONS } from "../support/programs/pythons";
+import { ProxyOptions, RunningProxy, startProxy } from "../support/services/read-only-proxy";
 
 const SECRET = "hunter2";
 

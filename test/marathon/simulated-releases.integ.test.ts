@@ -1,6 +1,6 @@
 import { spawnSync } from "child_process";
 import { join } from "path";
-import { pythonPath } from "../support/pythons";
+import { pythonPath } from "../support/programs/pythons";
 
 test("the simulated Marathon kills old instances when it resumes a release", () => {
   const { status, stderr } = spawnSync(

@@ -1,7 +1,7 @@
 import { AgentScaling, Capacity, MarathonConstraint, MesosAgentPool, MesosResources, NodeGroup, Size } from "../../lib";
 import { application, WEB } from "../marathon/applications/applications";
 import { warnings } from "../support/cluster";
-import { newHosts } from "../support/hosts";
+import { newHosts } from "../support/stacks/hosts";
 import { withMasters } from "./clusters";
 
 const scaling = AgentScaling.between(1, 3);

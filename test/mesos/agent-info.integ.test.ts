@@ -6,9 +6,9 @@ import { scriptFor } from "../../lib/contracts/programs/program-call";
 import { OperatingSystem } from "../../lib/machine/operating-system";
 import { agentIdentity } from "../../lib/mesos/agents/agent-identity";
 import { DrainingMaster } from "../fakes/mesos/draining-master";
-import { PYTHONS } from "../support/pythons";
-import { runEach } from "../support/run-each";
-import { runEachLocally } from "../support/setting-scripts";
+import { PYTHONS } from "../support/programs/pythons";
+import { runEach } from "../support/programs/run-each";
+import { runEachLocally } from "../support/steps/setting-scripts";
 
 type Flags = Readonly<Record<string, string>>;
 

@@ -1,7 +1,7 @@
 import { CniNetwork } from "../../lib";
 import { describeUnless } from "../support/describe-unless";
+import { settingsOf } from "../support/formats/unit-file";
 import { missingTools, output } from "../support/tools";
-import { settingsOf } from "../support/unit-file";
 import { agent } from "./cni/agents";
 
 const ROOT = "mesos-constructs-test/tasks";

@@ -4,8 +4,8 @@ import { FrameworkCluster } from "../../lib/frameworks/framework-model";
 import { resolveMetronome } from "../../lib/metronome/metronome-model";
 import { metronomeRole } from "../../lib/metronome/metronome-role";
 import { CLUSTER, SOFTWARE, TLS, ZK_CREDENTIALS } from "../frameworks/frameworks";
-import { casesOf, contentOf, kept, SECRET, testValues } from "../support/edge-cases";
-import { MACHINE } from "../support/one-machine";
+import { casesOf, contentOf, kept, SECRET, testValues } from "../support/inputs/edge-cases";
+import { MACHINE } from "../support/stacks/one-machine";
 import { archive } from "./metronomes";
 
 const PATH = "Stack/Metronome";

@@ -1,8 +1,8 @@
 import { MetronomeLogLevel } from "../../lib";
 import { describeUnless } from "../support/describe-unless";
-import { missingSystemdReader, readBySystemd, sourcedByBash } from "../support/environment-file";
-import { pythonPath } from "../support/pythons";
-import { missingSystemdAnalyze, unitComplaints } from "../support/systemd-analyze";
+import { missingSystemdReader, readBySystemd, sourcedByBash } from "../support/formats/environment-file";
+import { missingSystemdAnalyze, unitComplaints } from "../support/formats/systemd-analyze";
+import { pythonPath } from "../support/programs/pythons";
 import { output } from "../support/tools";
 import { environment, LOGBACK, machine, secret, tls, unit } from "./metronome-service.fixtures";
 

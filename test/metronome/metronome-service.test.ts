@@ -11,8 +11,8 @@ import {
 import { SynthesizedCluster } from "../../lib/testing";
 import { LIBRARY, smallCluster } from "../marathon/marathons";
 import { Synthesized } from "../support/cluster";
-import { sourcedByBash } from "../support/environment-file";
-import { settingsOf } from "../support/unit-file";
+import { sourcedByBash } from "../support/formats/environment-file";
+import { settingsOf } from "../support/formats/unit-file";
 import { cluster, environment, LOGBACK, machine, secret, tls, unit } from "./metronome-service.fixtures";
 import { archive, withMetronome } from "./metronomes";
 

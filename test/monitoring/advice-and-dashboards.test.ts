@@ -2,7 +2,7 @@ import { readFileSync } from "fs";
 import { join } from "path";
 import { dashboardBody } from "../../lib/monitoring/cloudwatch-dashboard";
 import { Synthesized } from "../support/cluster";
-import { alertRules, grafanaPanels } from "../support/prometheus";
+import { alertRules, grafanaPanels } from "../support/services/prometheus";
 import { monitored } from "./monitored";
 
 const synthesized = Synthesized.of(monitored({ hasAlarms: true }));

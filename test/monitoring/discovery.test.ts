@@ -14,7 +14,7 @@ import {
 } from "../../lib";
 import { archive, LIBRARY } from "../marathon/marathons";
 import { newNetwork, newStack, Synthesized } from "../support/cluster";
-import { newHosts } from "../support/hosts";
+import { newHosts } from "../support/stacks/hosts";
 import { monitored, prometheus } from "./monitored";
 import { unknownOptions } from "./telegraf";
 

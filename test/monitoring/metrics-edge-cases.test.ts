@@ -1,6 +1,6 @@
 import { Duration, MetricsAlarms, MetricsDestination } from "../../lib";
 import { collectsAllMetrics } from "../../lib/monitoring/mesos-metrics-model";
-import { casesOf, NO_SECRET, SECRET, testValues } from "../support/edge-cases";
+import { casesOf, NO_SECRET, SECRET, testValues } from "../support/inputs/edge-cases";
 import { CA, metrics, TOPIC } from "./telegraf";
 
 const CLOUD_WATCH = MetricsDestination.cloudWatch();

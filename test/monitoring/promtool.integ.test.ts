@@ -12,7 +12,7 @@ import {
   plannedInstances,
   prometheusProgram,
   WITHOUT_AWS,
-} from "../support/prometheus";
+} from "../support/services/prometheus";
 import { HANGS, temporaryFolder } from "../support/tools";
 import { monitored } from "./monitored";
 

@@ -10,11 +10,11 @@ import { buffer } from "stream/consumers";
 import { gunzipSync } from "zlib";
 import { SynthesizedCluster, SynthesizedMachine } from "../../lib";
 import { CAPACITY_METRICS } from "../../lib/monitoring/mesos-metrics-model";
-import { certificateOf, newAuthority } from "../support/certificate";
 import { Synthesized } from "../support/cluster";
 import { describeUnless } from "../support/describe-unless";
 import { eventually } from "../support/eventually";
-import { WITHOUT_AWS } from "../support/prometheus";
+import { certificateOf, newAuthority } from "../support/keys/certificate";
+import { WITHOUT_AWS } from "../support/services/prometheus";
 import { HANGS, output, temporaryFolder } from "../support/tools";
 import { monitored } from "./monitored";
 

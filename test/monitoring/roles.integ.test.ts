@@ -5,10 +5,10 @@ import { MetricsModel } from "../../lib/monitoring/mesos-metrics-model";
 import { MetricsDestination } from "../../lib/monitoring/metrics-destination";
 import { telegrafRole } from "../../lib/monitoring/telegraf-role";
 import { describeUnless } from "../support/describe-unless";
-import { ALL_SYSTEMS } from "../support/one-machine";
-import { missingSystemdAnalyze, unitComplaints } from "../support/systemd-analyze";
-import { missingTomllib, readToml } from "../support/toml";
-import { settingsOf } from "../support/unit-file";
+import { missingSystemdAnalyze, unitComplaints } from "../support/formats/systemd-analyze";
+import { missingTomllib, readToml } from "../support/formats/toml";
+import { settingsOf } from "../support/formats/unit-file";
+import { ALL_SYSTEMS } from "../support/stacks/one-machine";
 import { CA, installed, MARATHON, metrics, on, textOf, unknownOptions } from "./telegraf";
 
 const NAME = "Stack/Metrics";

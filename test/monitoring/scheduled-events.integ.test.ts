@@ -4,7 +4,7 @@ import { createServer } from "http";
 import { AddressInfo } from "net";
 import { promisify } from "util";
 import { pythonProgram } from "../../lib/bundler/program";
-import { pythonPath, PYTHONS } from "../support/pythons";
+import { pythonPath, PYTHONS } from "../support/programs/pythons";
 
 /** Runs the program against a metadata service that has this page of events, or none. */
 async function run(python: string, events?: object[]): Promise<string> {

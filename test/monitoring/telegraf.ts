@@ -8,7 +8,7 @@ import { MesosMetricsProps } from "../../lib/monitoring/mesos-metrics-props";
 import { MetricsDestination } from "../../lib/monitoring/metrics-destination";
 import { TelegrafPackages } from "../../lib/packages/telegraf-packages";
 import { FrameworkMetrics } from "../../lib/workloads/framework-api";
-import { MACHINE } from "../support/one-machine";
+import { MACHINE } from "../support/stacks/one-machine";
 
 export const GRAPHITE = MetricsDestination.graphite({ host: "graphite.example.com" });
 export const TOPIC = "arn:aws:sns:eu-west-1:123456789012:operators";

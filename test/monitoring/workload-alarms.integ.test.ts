@@ -18,7 +18,7 @@ import { pythonProgram } from "../../lib/bundler/program";
 import { LIBRARY } from "../marathon/marathons";
 import { archive } from "../metronome/metronomes";
 import { Synthesized } from "../support/cluster";
-import { pythonPath, PYTHONS } from "../support/pythons";
+import { pythonPath, PYTHONS } from "../support/programs/pythons";
 import { published } from "../traefik/published";
 import { TOPIC, unknownOptions } from "./telegraf";
 

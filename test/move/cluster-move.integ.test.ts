@@ -1,6 +1,6 @@
 import { execFileSync } from "child_process";
 import { pythonProgram } from "../../lib/bundler/program";
-import { pythonPath, PYTHONS } from "../support/pythons";
+import { pythonPath, PYTHONS } from "../support/programs/pythons";
 import { moved, STAGE } from "./cluster-move.fixtures";
 
 const ZOO_CFG = "/etc/zookeeper/conf/zoo.cfg";

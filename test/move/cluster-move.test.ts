@@ -3,7 +3,7 @@ import { moveLocalOf } from "../../cli/move/machines";
 import { infrastructureOf } from "../../cli/move/targets";
 import * as mesos from "../../lib";
 import { newStack } from "../support/cluster";
-import { newHosts } from "../support/hosts";
+import { newHosts } from "../support/stacks/hosts";
 import { moved, OLD, STAGE } from "./cluster-move.fixtures";
 
 const placesIn = ({ json }: ReturnType<typeof moved>) =>

@@ -1,6 +1,6 @@
 import { ClusterNetwork, NodeGroup } from "../../lib";
 import { newStack, Synthesized } from "../support/cluster";
-import { evaluate } from "../support/evaluate";
+import { evaluate } from "../support/terraform/evaluate";
 
 describe("an imported VPC with several blocks", () => {
   /** The name of the zone that real Terraform chooses for a machine in each subnet, and all reverse zones. */

@@ -13,7 +13,7 @@ import {
 } from "../../lib";
 import { sharedPtrRecords } from "../../lib/network/shared-ptr-records";
 import { newNetwork, newStack, Synthesized, warnings } from "../support/cluster";
-import { evaluate } from "../support/evaluate";
+import { evaluate } from "../support/terraform/evaluate";
 
 type Attributes = Partial<ClusterNetworkAttributes>;
 

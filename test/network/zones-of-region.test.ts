@@ -1,7 +1,7 @@
 import { AwsProvider } from "@cdktf/provider-aws/lib/provider";
 import { ClusterNetwork } from "../../lib";
 import { newNetwork, newStack, warnings } from "../support/cluster";
-import { TOKEN } from "../support/references";
+import { TOKEN } from "../support/terraform/references";
 
 const availabilityZones = ["us-east-1a", "us-east-1-bos-1a"];
 

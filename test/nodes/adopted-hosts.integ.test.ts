@@ -22,11 +22,11 @@ import { pythonProgram } from "../../lib/bundler/program";
 import { KEEP_VALUE, withoutReferences } from "../../lib/workloads/kept-values";
 import { application } from "../marathon/applications/applications";
 import { newNetwork, newStack, Synthesized, warnings } from "../support/cluster";
-import { cycleIn, dependenciesOf } from "../support/cycles";
-import { emptyStack, newHosts } from "../support/hosts";
-import { PYTHONS } from "../support/pythons";
-import { runScript, scriptOf } from "../support/run-step";
-import { steps } from "../support/steps";
+import { PYTHONS } from "../support/programs/pythons";
+import { emptyStack, newHosts } from "../support/stacks/hosts";
+import { runScript, scriptOf } from "../support/steps/run-step";
+import { steps } from "../support/steps/steps";
+import { cycleIn, dependenciesOf } from "../support/terraform/cycles";
 import { temporaryFolder } from "../support/tools";
 
 const adopted = { adopted: true, operatingSystem: OperatingSystem.UBUNTU_16_04 };

@@ -18,9 +18,9 @@ import {
   ZooKeeperEnsemble,
 } from "../../lib";
 import { newNetwork, newStack, Synthesized, warnings } from "../support/cluster";
-import { emptyStack, infos, newHosts } from "../support/hosts";
-import { pythonPath } from "../support/pythons";
-import { scriptOf, scriptParts } from "../support/run-step";
+import { pythonPath } from "../support/programs/pythons";
+import { emptyStack, infos, newHosts } from "../support/stacks/hosts";
+import { scriptOf, scriptParts } from "../support/steps/run-step";
 import { inFolder, output } from "../support/tools";
 
 const sha256 = "0123456789abcdef".repeat(4);

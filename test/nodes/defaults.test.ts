@@ -18,8 +18,8 @@ import {
   OperatingSystem,
   ZooKeeperEnsemble,
 } from "../../lib";
-import { newAuthority } from "../support/certificate";
 import { newNetwork, newStack, Synthesized } from "../support/cluster";
+import { newAuthority } from "../support/keys/certificate";
 
 const key = (id: string) => `arn:aws:kms:eu-west-1:123456789012:key/${id}`;
 const BOUNDARY = "arn:aws:iam::123456789012:policy/boundary";

@@ -19,10 +19,10 @@ import {
 import { EARLY_CHECK_ADDRESS, EARLY_CHECK_CONTEXT, EARLY_CHECK_NAME } from "../../lib/contracts/stack/early-check";
 import { terraformAddress } from "../../lib/terraform/dependencies";
 import { newNetwork, newStack, Synthesized } from "../support/cluster";
-import { dependenciesOf } from "../support/cycles";
-import { newHosts } from "../support/hosts";
 import { asCommandsRead } from "../support/reference/examples";
 import { EXAMPLES } from "../support/scenarios/examples";
+import { newHosts } from "../support/stacks/hosts";
+import { dependenciesOf } from "../support/terraform/cycles";
 
 const checkOf = (stack: TerraformStack) => Synthesized.of(stack).json.resource?.terraform_data?.[EARLY_CHECK_NAME];
 

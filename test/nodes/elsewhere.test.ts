@@ -11,7 +11,7 @@ import {
   ZooKeeperEnsemble,
 } from "../../lib";
 import { newNetwork, newStack, Synthesized } from "../support/cluster";
-import { emptyStack, infos, newHosts } from "../support/hosts";
+import { emptyStack, infos, newHosts } from "../support/stacks/hosts";
 
 const ensemble = (stack: TerraformStack, at: ConnectionsAttributes) =>
   ZooKeeperEnsemble.fromZooKeeperEnsembleAttributes(stack, "ZooKeeper", { hosts: ["zk.example.internal:2181"], ...at });

@@ -6,8 +6,8 @@ import { placeholder } from "../../lib/machine/placeholders";
 import { NodeComponent } from "../../lib/nodes/node-component";
 import { terraformAddress } from "../../lib/terraform/dependencies";
 import { newNetwork, newStack, Synthesized } from "../support/cluster";
-import { printed } from "../support/descriptions";
-import { emptyStack, infos, newHosts } from "../support/hosts";
+import { emptyStack, infos, newHosts } from "../support/stacks/hosts";
+import { printed } from "../support/steps/descriptions";
 
 const MACHINES = [1, 2, 3];
 

@@ -9,8 +9,8 @@ import {
   ZooKeeperEnsemble,
 } from "../../lib";
 import { Synthesized } from "../support/cluster";
-import { emptyStack, newHosts } from "../support/hosts";
-import { steps } from "../support/steps";
+import { emptyStack, newHosts } from "../support/stacks/hosts";
+import { steps } from "../support/steps/steps";
 
 const files = (name: string) => ({ url: `https://files.example.com/${name}`, sha256: "0123456789abcdef".repeat(4) });
 

@@ -8,9 +8,9 @@ import { KEEP_VALUE } from "../../lib/workloads/kept-values";
 import { FakeMarathon } from "../fakes/marathon/fake-marathon";
 import { FakeMetronome } from "../fakes/metronome/fake-metronome";
 import { job, ENDPOINT as METRONOME } from "../metronome/jobs/jobs";
-import { emptyStack, infos, newHosts } from "../support/hosts";
-import { PYTHONS } from "../support/pythons";
-import { runScript, scriptOf } from "../support/run-step";
+import { PYTHONS } from "../support/programs/pythons";
+import { emptyStack, infos, newHosts } from "../support/stacks/hosts";
+import { runScript, scriptOf } from "../support/steps/run-step";
 
 const folder = mkdtempSync(join(tmpdir(), "host-secrets-"));
 afterAll(() => rmSync(folder, { recursive: true }));

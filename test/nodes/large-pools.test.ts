@@ -17,8 +17,8 @@ import { isOfRecord } from "../../lib/contracts/stack/record-name";
 import { warnAboutSlowPlans } from "../../lib/mesos/agents/agent-limit";
 import { MAX_SMALL_POOL } from "../../lib/nodes/large-pools";
 import { newNetwork, newStack, Synthesized, warnings } from "../support/cluster";
-import { cycleIn } from "../support/cycles";
-import { emptyStack, newHosts } from "../support/hosts";
+import { emptyStack, newHosts } from "../support/stacks/hosts";
+import { cycleIn } from "../support/terraform/cycles";
 
 const LARGE = MAX_SMALL_POOL + 1;
 const access = MachineAccess.systemsManager();

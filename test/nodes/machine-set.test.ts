@@ -2,7 +2,7 @@ import { Testing } from "cdktf";
 import { MachineAccess, MarathonService, NodeGroup, NodePool, NodePoolProps } from "../../lib";
 import { archive, LIBRARY, smallCluster } from "../marathon/marathons";
 import { newNetwork, newStack, warnings } from "../support/cluster";
-import { emptyStack, newHosts } from "../support/hosts";
+import { emptyStack, newHosts } from "../support/stacks/hosts";
 
 const access = MachineAccess.systemsManager();
 

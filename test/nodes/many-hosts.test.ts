@@ -1,7 +1,7 @@
 import { MesosAgentPool, MesosMasters, ZooKeeperEnsemble } from "../../lib";
 import { MAX_SMALL_POOL } from "../../lib/nodes/large-pools";
 import { Synthesized } from "../support/cluster";
-import { emptyStack, newHosts } from "../support/hosts";
+import { emptyStack, newHosts } from "../support/stacks/hosts";
 
 function cluster(agents: number): Synthesized {
   const stack = emptyStack();

@@ -1,7 +1,7 @@
 import { MachineAccess, SynthesizedCluster } from "../../lib";
 import { withoutPoolLocals } from "../../lib/contracts/stack/pool-locals";
 import { Synthesized } from "../support/cluster";
-import { evaluate } from "../support/evaluate";
+import { evaluate } from "../support/terraform/evaluate";
 import { pool } from "./node-pool.fixtures";
 
 test.each([1024, 1025, 9999])("Terraform finds all %d machines of a pool, also in one batch", (size) => {

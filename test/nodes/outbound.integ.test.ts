@@ -15,9 +15,9 @@ import { renderScript } from "../../lib/in-place-update/render-script";
 import { machineFiles } from "../../lib/machine/machine-contents";
 import { proxyFor } from "../../lib/machine/outbound";
 import { outboundSettings } from "../../lib/nodes/defaults/outbound-settings";
-import { newAuthority } from "../support/certificate";
 import { newNetwork, newStack, Synthesized } from "../support/cluster";
-import { machineConfigs } from "../support/machine-configs";
+import { newAuthority } from "../support/keys/certificate";
+import { machineConfigs } from "../support/stacks/machine-configs";
 import { output } from "../support/tools";
 
 const url = "http://proxy.example.com:3128";

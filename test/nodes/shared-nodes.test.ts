@@ -23,8 +23,8 @@ import {
   ZooKeeperEnsemble,
 } from "../../lib";
 import { newNetwork, newStack } from "../support/cluster";
-import { cycleIn } from "../support/cycles";
-import { newHosts } from "../support/hosts";
+import { newHosts } from "../support/stacks/hosts";
+import { cycleIn } from "../support/terraform/cycles";
 
 const files = (name: string) => ({ url: `https://files.example.com/${name}`, sha256: "0123456789abcdef".repeat(4) });
 const image = MachineImage.ami("ami-1");

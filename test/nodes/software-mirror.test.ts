@@ -5,8 +5,8 @@ import { MesosMasters, NodeGroup, SoftwareMirror, SynthesizedCluster, ZooKeeperE
 import { addMachine, download } from "../cli/vendor-stack";
 import { addFakeMirror, MIRROR_LOCATION, nodesOf } from "../fakes/vendors/fake-mirror";
 import { newNetwork, newStack, Synthesized, warnings } from "../support/cluster";
-import { infos, newHosts } from "../support/hosts";
 import { SCENARIOS } from "../support/scenarios";
+import { infos, newHosts } from "../support/stacks/hosts";
 import { temporaryFolder } from "../support/tools";
 
 const lockFile = join(temporaryFolder(), "lock.json");

@@ -14,15 +14,15 @@ import { asRoot } from "../../lib/remote/remote-script";
 import { adoptingStack } from "../fakes/adopt/hand-built";
 import { addFakeMirror } from "../fakes/vendors/fake-mirror";
 import { describeUnless } from "../support/describe-unless";
-import { ENTRY_POINTS } from "../support/entry-points";
-import { machineConfigs } from "../support/machine-configs";
+import { savedFile } from "../support/inputs/user-files";
 import { unexpected } from "../support/outside/accepted";
 import { goldenMachines, once } from "../support/outside/machines";
 import { pyflakes } from "../support/outside/pyflakes";
 import { pythonScripts, runcmdScripts, shellScripts } from "../support/outside/scripts";
 import { missingShellcheck, shellcheck } from "../support/outside/shellcheck";
+import { ENTRY_POINTS } from "../support/programs/entry-points";
 import { SCENARIOS } from "../support/scenarios";
-import { savedFile } from "../support/user-files";
+import { machineConfigs } from "../support/stacks/machine-configs";
 import { ACCEPTED_IN_SCRIPTS, ACCEPTED_IN_UPDATES } from "./accepted-findings";
 
 const machines = goldenMachines();

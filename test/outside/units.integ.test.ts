@@ -1,8 +1,8 @@
 import { SynthesizedMachine } from "../../lib/testing";
 import { describeUnless } from "../support/describe-unless";
+import { missingSystemdAnalyze, unitComplaints } from "../support/formats/systemd-analyze";
 import { goldenMachines } from "../support/outside/machines";
 import { exposures, ownServices, unitFiles } from "../support/outside/units";
-import { missingSystemdAnalyze, unitComplaints } from "../support/systemd-analyze";
 
 /** How exposed services may be, of 10, by what they do and by the version of systemd that they run under. */
 const LIMITS = [

@@ -4,7 +4,7 @@ import { tmpdir } from "os";
 import { join } from "path";
 import { MesosArchiveProps, MesosPackages, OperatingSystem, ZooKeeperPackages } from "../../lib";
 import { Software } from "../../lib/packages/software";
-import { missingLibrary, programWithLibrary, putProgram } from "../support/mesos-build";
+import { missingLibrary, programWithLibrary, putProgram } from "../support/builds/mesos-build";
 
 const FILE = { url: "https://files.example.com/build.tar.gz", sha256: "5a".repeat(32) };
 const PROGRAM = join(__dirname, "../../programs/installed/check-mesos-archive.sh");

@@ -2,7 +2,7 @@ import { renderCloudConfig } from "../../lib/cloud-init/render";
 import { OperatingSystem } from "../../lib/machine/operating-system";
 import { JavaRuntime } from "../../lib/packages";
 import { checkDownload } from "../../lib/packages/software";
-import { ALL_SYSTEMS, machineOf } from "../support/one-machine";
+import { ALL_SYSTEMS, machineOf } from "../support/stacks/one-machine";
 
 const { CENTOS_7, DEBIAN_12, RHEL_7, UBUNTU_16_04, UBUNTU_22_04, UBUNTU_24_04 } = OperatingSystem;
 const SHA256 = "0123456789abcdef".repeat(4);

@@ -1,7 +1,7 @@
 import { OperatingSystem } from "../../lib/machine/operating-system";
 import { MarathonPackages, MesosPackages } from "../../lib/packages";
-import { mirror } from "../support/example-fragments";
-import { machineOf } from "../support/one-machine";
+import { mirror } from "../support/inputs/example-fragments";
+import { machineOf } from "../support/stacks/one-machine";
 
 const { CENTOS_7, DEBIAN_12, UBUNTU_16_04, UBUNTU_24_04 } = OperatingSystem;
 const SHA256 = "a".repeat(64);

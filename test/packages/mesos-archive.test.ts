@@ -23,7 +23,7 @@ import {
 import { SynthesizedCluster } from "../../lib/testing";
 import { BookClusterB as ReleasedClusterB } from "../released/examples/book-cluster-b/stack";
 import { newNetwork, newStack, Synthesized, warnings } from "../support/cluster";
-import { firstBootScripts } from "../support/first-boot";
+import { firstBootScripts } from "../support/steps/first-boot";
 
 const FILE = { url: "https://files.example.com/build.tar.gz", sha256: "5a".repeat(32) };
 const XENIAL = { operatingSystem: OperatingSystem.UBUNTU_16_04, image: MachineImage.ami("ami-1") };

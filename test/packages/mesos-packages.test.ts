@@ -1,8 +1,8 @@
 import { OperatingSystem } from "../../lib/machine/operating-system";
 import { MesosPackages } from "../../lib/packages";
 import { mesosPackage } from "../../lib/packages/mesos-packages";
-import { mirror } from "../support/example-fragments";
-import { ALL_SYSTEMS } from "../support/one-machine";
+import { mirror } from "../support/inputs/example-fragments";
+import { ALL_SYSTEMS } from "../support/stacks/one-machine";
 
 const { CENTOS_7, DEBIAN_12, RHEL_7, UBUNTU_16_04, UBUNTU_22_04, UBUNTU_24_04 } = OperatingSystem;
 const mesosphere = (version = "1.1.0") => MesosPackages.mesosphere({ version });

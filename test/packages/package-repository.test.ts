@@ -1,7 +1,7 @@
 import { Token } from "cdktf";
 import { OperatingSystem } from "../../lib/machine/operating-system";
 import { PackageRepository, RepositoryKey } from "../../lib/packages";
-import { KEY } from "../support/signing-key";
+import { KEY } from "../support/keys/signing-key";
 
 const key = RepositoryKey.fromText(KEY);
 const { CENTOS_7, DEBIAN_12, UBUNTU_24_04 } = OperatingSystem;

@@ -7,7 +7,7 @@ import { VENDORS } from "../../lib/machine/software/vendors";
 import { resolveVendorKeys, withVendorKeys } from "../../lib/packages/vendor-keys";
 import { missingForSandbox, Sandbox } from "../fakes/sandbox";
 import { describeUnless } from "../support/describe-unless";
-import { machineOf } from "../support/one-machine";
+import { machineOf } from "../support/stacks/one-machine";
 import { missingTools, output, temporaryFolder } from "../support/tools";
 
 const URL = "https://mirror.example.com/key.asc";

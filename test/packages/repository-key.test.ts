@@ -1,9 +1,9 @@
 import { writeFileSync } from "fs";
 import { join } from "path";
 import { RepositoryKey } from "../../lib/packages";
-import { armored, KEY } from "../support/signing-key";
+import { ENCODINGS, savedFile } from "../support/inputs/user-files";
+import { armored, KEY } from "../support/keys/signing-key";
 import { inFolder } from "../support/tools";
-import { ENCODINGS, savedFile } from "../support/user-files";
 
 test("ends the text of a key with a line break", () => {
   expect(RepositoryKey.fromText(KEY)._key).toEqual({ kind: "text", armored: KEY });

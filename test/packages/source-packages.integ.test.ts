@@ -9,7 +9,7 @@ import { FakeDownloads } from "../fakes/vendors/fake-downloads";
 import { packFakeTelegraf } from "../fakes/vendors/fake-telegraf";
 import { VendorKey } from "../fakes/vendors/vendor-key";
 import { describeUnless } from "../support/describe-unless";
-import { machineOf } from "../support/one-machine";
+import { machineOf } from "../support/stacks/one-machine";
 import { missingTools, output, temporaryFolder } from "../support/tools";
 
 const OS = OperatingSystem.DEBIAN_12;

@@ -1,5 +1,5 @@
 import { OperatingSystem, PackageRepository, RepositoryKey, TelegrafPackages } from "../../lib";
-import { ALL_SYSTEMS } from "../support/one-machine";
+import { ALL_SYSTEMS } from "../support/stacks/one-machine";
 
 const SHA256 = "0123456789abcdef".repeat(4);
 const on = (packages: TelegrafPackages, os = OperatingSystem.DEBIAN_12) => packages._installOn("Stack/Metrics", os, "arm64");

@@ -5,8 +5,8 @@ import { keyDownloads } from "../../lib/machine/machine-contents";
 import { Vendor, VENDORS } from "../../lib/machine/software/vendors";
 import { resolveVendorKeys, withVendorKeys } from "../../lib/packages/vendor-keys";
 import { newNetwork, newStack } from "../support/cluster";
-import { newHosts } from "../support/hosts";
-import { ALL_SYSTEMS, machineOf } from "../support/one-machine";
+import { newHosts } from "../support/stacks/hosts";
+import { ALL_SYSTEMS, machineOf } from "../support/stacks/one-machine";
 
 const [NEW, NEWER] = ["AB12".repeat(10), "CD34".repeat(10)];
 const MOVED = "https://keys.example.com/2029.asc";

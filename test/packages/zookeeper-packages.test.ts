@@ -1,7 +1,7 @@
 import { OperatingSystem, PackageFormat } from "../../lib/machine/operating-system";
 import { ZooKeeperPackages } from "../../lib/packages";
-import { mirror } from "../support/example-fragments";
-import { ALL_SYSTEMS } from "../support/one-machine";
+import { mirror } from "../support/inputs/example-fragments";
+import { ALL_SYSTEMS } from "../support/stacks/one-machine";
 
 const { CENTOS_7, DEBIAN_12 } = OperatingSystem;
 const apt = ALL_SYSTEMS.filter((os) => os.packageFormat === PackageFormat.APT);

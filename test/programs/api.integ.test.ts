@@ -1,6 +1,6 @@
 import { spawnSync } from "child_process";
 import { join } from "path";
-import { pythonPath } from "../support/pythons";
+import { pythonPath } from "../support/programs/pythons";
 
 test("the pure logic of programs/api passes its unit tests", () => {
   const { status, stderr } = spawnSync(pythonPath(), ["-B", "-m", "unittest", "discover", "test/programs", "api_logic.py"], {

@@ -9,8 +9,8 @@ import { scriptFor } from "../../lib/contracts/programs/program-call";
 import { FAKE_CLOCK } from "../fakes/fake-clock";
 import { DrainingMaster, temporaryDrain } from "../fakes/mesos/draining-master";
 import { describeUnless } from "../support/describe-unless";
-import { pythonPath, PYTHONS } from "../support/pythons";
-import { runLocally } from "../support/setting-scripts";
+import { pythonPath, PYTHONS } from "../support/programs/pythons";
+import { runLocally } from "../support/steps/setting-scripts";
 import { become, CLIENT_PORT, ensembleOnLoopback, Member, missingServer } from "../support/zookeeper/members";
 import { removeLock, withSession } from "../support/zookeeper/znodes";
 

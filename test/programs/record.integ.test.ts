@@ -9,7 +9,7 @@ import { Size } from "../../lib/core";
 import { checkedReport } from "../contracts/check";
 import { FAKE_CLOCK } from "../fakes/fake-clock";
 import { describeUnless } from "../support/describe-unless";
-import { pythonPath, PYTHONS } from "../support/pythons";
+import { pythonPath, PYTHONS } from "../support/programs/pythons";
 import { become, CLIENT_PORT, ensembleOnLoopback, Member, missingServer } from "../support/zookeeper/members";
 import { Interruption, interruptingProxy, removeLock, restrict, withSession } from "../support/zookeeper/znodes";
 

@@ -1,5 +1,5 @@
 import { pythonProgram } from "../../lib/bundler/program";
-import { pythonPath, PYTHONS } from "../support/pythons";
+import { pythonPath, PYTHONS } from "../support/programs/pythons";
 import { output } from "../support/tools";
 
 /** The values of expressions among the definitions of a program, which does not start. */

@@ -6,8 +6,8 @@ import { agentIdentity } from "../../lib/mesos/agents/agent-identity";
 import { missingForSandbox, Sandbox } from "../fakes/sandbox";
 import { OS, scriptOf, service } from "../fakes/sandbox/changed";
 import { describeUnless } from "../support/describe-unless";
-import { machineConfigs } from "../support/machine-configs";
 import { EXAMPLES } from "../support/scenarios/examples";
+import { machineConfigs } from "../support/stacks/machine-configs";
 import { inFolder } from "../support/tools";
 
 describe("a new version of the Python programs", () => {

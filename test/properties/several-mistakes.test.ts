@@ -4,7 +4,7 @@ import { ConfigurationError } from "../../lib/core/errors";
 import { resolveFlags } from "../../lib/mesos/flags/resolve-flags";
 import { Fixtures } from "../support/api/samples";
 import { newNetwork, newStack } from "../support/cluster";
-import { savedFile } from "../support/user-files";
+import { savedFile } from "../support/inputs/user-files";
 
 /** Programs without a type check can pass anything. */
 const untyped = (props: object) => props as never;

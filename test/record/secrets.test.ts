@@ -1,7 +1,7 @@
 import { MachineCertificates, MesosMasters, MesosTls, Secret, ZooKeeperEnsemble } from "../../lib";
 import { isOfRecord } from "../../lib/contracts/stack/record-name";
 import { newStack, Synthesized } from "../support/cluster";
-import { newHosts } from "../support/hosts";
+import { newHosts } from "../support/stacks/hosts";
 
 test("existing hosts pin the locations of their secrets, and never a plain text", () => {
   const stack = newStack();

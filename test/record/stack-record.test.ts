@@ -5,7 +5,7 @@ import { isOfRecord, RECORD_NAME } from "../../lib/contracts/stack/record-name";
 import { digest, Entry } from "../../lib/record/entries";
 import { pagesOf } from "../../lib/record/record-store";
 import { newNetwork, newStack, Synthesized } from "../support/cluster";
-import { accepting } from "../support/consent";
+import { accepting } from "../support/steps/consent";
 
 function withEnsemble(): TerraformStack {
   const stack = newStack();

@@ -3,9 +3,9 @@ import { join } from "path";
 import { ModuleKind, ScriptTarget, transpileModule } from "typescript";
 import { version } from "../../package.json";
 import { PROJECT } from "../../scripts/embedded-aws/folders";
-import { TIMEOUT } from "../support/installed-package";
 import { brokenLinks, filesIn, read } from "../support/manual";
-import { PythonProject } from "../support/release";
+import { TIMEOUT } from "../support/package/installed-package";
+import { PythonProject } from "../support/package/release";
 import { temporaryFolder } from "../support/tools";
 
 jest.setTimeout(TIMEOUT);

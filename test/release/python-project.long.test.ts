@@ -3,11 +3,11 @@ import { basename, join } from "path";
 import { version } from "../../package.json";
 import { PROJECT, WORK } from "../../scripts/embedded-aws/folders";
 import { terraformEnvironment } from "../../scripts/embedded-aws/terraform-environment";
-import { demo } from "../support/demo";
-import { TIMEOUT } from "../support/installed-package";
 import { read } from "../support/manual";
-import { README_NODE, withNode } from "../support/node-versions";
-import { PythonProject } from "../support/release";
+import { TIMEOUT } from "../support/package/installed-package";
+import { README_NODE, withNode } from "../support/package/node-versions";
+import { PythonProject } from "../support/package/release";
+import { demo } from "../support/projects/demo";
 import { temporaryFolder } from "../support/tools";
 
 jest.setTimeout(TIMEOUT);

@@ -12,7 +12,7 @@ import { terraformProgram } from "../../scripts/embedded-aws/terraform";
 import { terraformEnvironment } from "../../scripts/embedded-aws/terraform-environment";
 import { FAKE_SYSTEMS_MANAGER, fakeSystemsManager } from "../fakes/fake-systems-manager";
 import { Synthesized } from "../support/cluster";
-import { pythonPath } from "../support/pythons";
+import { pythonPath } from "../support/programs/pythons";
 
 /** Logs its input. */
 const PROGRAM = String.raw`import json, sys, time

@@ -5,7 +5,7 @@ import { MachineAccess } from "../../lib";
 import { terraformProgram } from "../../scripts/embedded-aws/terraform";
 import { terraformEnvironment } from "../../scripts/embedded-aws/terraform-environment";
 import { Synthesized } from "../support/cluster";
-import { emptyStack, newHosts } from "../support/hosts";
+import { emptyStack, newHosts } from "../support/stacks/hosts";
 import { inFolder } from "../support/tools";
 
 describe("Terraform", () => {

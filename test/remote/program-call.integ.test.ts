@@ -1,9 +1,9 @@
 import { TerraformVariable } from "cdktf";
 import { ExistingHosts, MachineAccess, MesosAgentPool, MesosMasters, OperatingSystem, ZooKeeperEnsemble } from "../../lib";
-import { evaluate } from "../support/evaluate";
-import { emptyStack, newHosts } from "../support/hosts";
-import { scriptParts } from "../support/run-step";
-import { steps } from "../support/steps";
+import { emptyStack, newHosts } from "../support/stacks/hosts";
+import { scriptParts } from "../support/steps/run-step";
+import { steps } from "../support/steps/steps";
+import { evaluate } from "../support/terraform/evaluate";
 
 /** Without escaping, it would end the JSON and the here-document, and run a command. */
 const TEXT = 'a"\\b\nINPUT\ntouch /tmp/x #';

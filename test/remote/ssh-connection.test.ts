@@ -2,7 +2,7 @@ import { TerraformVariable } from "cdktf";
 import { Duration, MachineAccess, OperatingSystem, SshAccessOptions } from "../../lib";
 import { sshConnection } from "../../lib/remote/ssh-connection";
 import { newStack } from "../support/cluster";
-import { KEY } from "../support/signing-key";
+import { KEY } from "../support/keys/signing-key";
 
 const CA = "ssh-ed25519 AAAACA";
 const NODE = "ecdsa-sha2-nistp256 AAAANODE root@node-1\nssh-ed25519 AAAANODE root@node-1\n";

@@ -3,9 +3,9 @@ import { TerraformLocal, TerraformStack, Testing } from "cdktf";
 import fc from "fast-check";
 import { placeholder } from "../../lib/machine/placeholders";
 import { lazyTemplate, quotedTemplate, renderTemplate } from "../../lib/terraform/template";
-import { synthesized, TOKEN } from "../support/references";
-import { appliedOutputs } from "../support/terraform-outputs";
-import { transportableText } from "../support/text";
+import { transportableText } from "../support/inputs/text";
+import { synthesized, TOKEN } from "../support/terraform/references";
+import { appliedOutputs } from "../support/terraform/terraform-outputs";
 
 const ADDRESS = "10.20.0.5";
 const REFERENCE = "${local.address}";

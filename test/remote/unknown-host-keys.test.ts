@@ -1,7 +1,7 @@
 import { App } from "cdktf";
 import { MachineAccess, MachineImage, NodeGroup, NodePool, SshAccessOptions, ZooKeeperEnsemble } from "../../lib";
 import { newNetwork, newStack, warnings } from "../support/cluster";
-import { emptyStack, newHosts } from "../support/hosts";
+import { emptyStack, newHosts } from "../support/stacks/hosts";
 
 const KEY = "ssh-ed25519 AAAA";
 const image = MachineImage.ami("ami-1");

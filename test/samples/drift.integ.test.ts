@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { MarathonApplication, MarathonGroup, MarathonPod, MetronomeJob } from "../../lib";
 import { CAPABLE, load, Reader } from "../marathon/files/loading";
 import { metronomeWithAccess } from "../metronome/jobs/jobs";
-import { falseDrift } from "../support/false-drift";
+import { falseDrift } from "../support/steps/false-drift";
 import { SAMPLES } from "./folder";
 import { marathonSample } from "./marathon-sample";
 

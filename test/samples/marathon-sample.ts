@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { savedFile } from "../support/user-files";
+import { savedFile } from "../support/inputs/user-files";
 import { SAMPLES } from "./folder";
 
 /** Marathon refuses this example of its own, whose health check has a timeout above its interval. */

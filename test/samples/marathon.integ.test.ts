@@ -6,7 +6,7 @@ import { FileJson } from "../../lib/workloads/definition-file";
 import { brokenRules } from "../fakes/marathon/app-rules";
 import { CAPABLE, deployed, load, Reader } from "../marathon/files/loading";
 import { warnings } from "../support/cluster";
-import { savedFile } from "../support/user-files";
+import { savedFile } from "../support/inputs/user-files";
 import { SAMPLES } from "./folder";
 import { marathonSample, REFUSED_POD } from "./marathon-sample";
 

@@ -5,7 +5,7 @@ import { SynthesizedCluster } from "../../lib/testing";
 import { withMasters } from "../mesos/clusters";
 import { agent, flagFiles, XENIAL } from "../mesos/containers/agents";
 import { warnings } from "../support/cluster";
-import { savedDirectory, savedFile } from "../support/user-files";
+import { savedDirectory, savedFile } from "../support/inputs/user-files";
 import { SAMPLES } from "./folder";
 
 const FOLDER = join(SAMPLES, "mesos");

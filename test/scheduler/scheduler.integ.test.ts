@@ -12,8 +12,8 @@ import { Store, Task } from "../../examples/framework/scheduler/store";
 import { Refusal } from "../fakes/mesos/fake-agent";
 import { SchedulerMaster } from "../fakes/mesos/scheduler-master";
 import { Call, scalars } from "../fakes/mesos/scheduler-protocol";
-import { certificateOf, newAuthority } from "../support/certificate";
 import { eventually } from "../support/eventually";
+import { certificateOf, newAuthority } from "../support/keys/certificate";
 import { temporaryFolder } from "../support/tools";
 import { newAgent, newMaster, SECRET } from "./fixtures";
 

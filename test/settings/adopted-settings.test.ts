@@ -19,7 +19,7 @@ import {
   ZooKeeperPackages,
 } from "../../lib";
 import { warnings } from "../support/cluster";
-import { emptyStack, newHosts } from "../support/hosts";
+import { emptyStack, newHosts } from "../support/stacks/hosts";
 
 const SECRET = Secret.fromFile("/etc/site/password");
 

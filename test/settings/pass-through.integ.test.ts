@@ -14,8 +14,8 @@ import {
 } from "../../lib";
 import { SynthesizedCluster } from "../../lib/testing";
 import { newNetwork, newStack } from "../support/cluster";
-import { machineConfigs } from "../support/machine-configs";
-import { settingsOf } from "../support/unit-file";
+import { settingsOf } from "../support/formats/unit-file";
+import { machineConfigs } from "../support/stacks/machine-configs";
 
 const SERVICES = ["zookeeper", "mesos-master", "mesos-agent", "marathon", "metronome", "jenkins", "traefik"] as const;
 type Service = (typeof SERVICES)[number];

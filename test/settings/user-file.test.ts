@@ -1,5 +1,5 @@
 import { readJsonFile, readTextFile } from "../../lib/settings/user-file";
-import { ENCODINGS, savedDirectory, savedFile } from "../support/user-files";
+import { ENCODINGS, savedDirectory, savedFile } from "../support/inputs/user-files";
 
 const json = (content: string | Buffer) => readJsonFile("Web", savedFile("web.json", content));
 

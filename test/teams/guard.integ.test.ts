@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { MAX_REQUEST_BYTES, MAX_REQUEST_CHARACTERS, MAX_REQUEST_SECONDS } from "../../lib/contracts/teams/request";
-import { PYTHONS } from "../support/pythons";
-import { applicationRequest, encoded, jobRequest, SECRETS, shopShare, verdictsOf } from "../support/team-machine";
+import { PYTHONS } from "../support/programs/pythons";
+import { applicationRequest, encoded, jobRequest, SECRETS, shopShare, verdictsOf } from "../support/stacks/team-machine";
 import { escapesOf } from "./share-oracle";
 
 const share = shopShare();

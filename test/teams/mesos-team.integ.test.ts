@@ -3,7 +3,7 @@ import { MachineAccess, MesosCluster, MesosTeam, MesosTeamProps, SynthesizedClus
 import { newCluster, warningIds } from "../cluster/clusters";
 import { newStack, Synthesized } from "../support/cluster";
 import { clusterForRoles } from "../support/stacks/task-roles";
-import { applicationRequest, clusterForTeams, documentOf, encoded, SHOP } from "../support/team-machine";
+import { applicationRequest, clusterForTeams, documentOf, encoded, SHOP } from "../support/stacks/team-machine";
 
 describe("a team", () => {
   const { stack, addTeam } = clusterForTeams();

@@ -1,7 +1,7 @@
 // Says how a definition would leave the share of the team `shop`. It follows what Marathon, Mesos, Docker, and Traefik do with each field,
 // and uses nothing of the guard.
 import { posix } from "node:path";
-import { SECRETS } from "../support/team-machine";
+import { SECRETS } from "../support/stacks/team-machine";
 
 type Leaf = readonly [path: string, value: string];
 

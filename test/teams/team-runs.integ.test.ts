@@ -4,8 +4,8 @@ import { RUN_RESULT, RUN_STREAMS } from "../../lib/contracts/teams/request";
 import { FAKE_CLOCK } from "../fakes/fake-clock";
 import { FakeMarathon } from "../fakes/marathon/fake-marathon";
 import { FakeMetronome } from "../fakes/metronome/fake-metronome";
-import { runEach } from "../support/run-each";
-import { applicationRequest, encoded, jobRequest, shopShare } from "../support/team-machine";
+import { runEach } from "../support/programs/run-each";
+import { applicationRequest, encoded, jobRequest, shopShare } from "../support/stacks/team-machine";
 
 const SHARE = shopShare();
 let marathon: FakeMarathon;

@@ -3,7 +3,7 @@ import { join } from "path";
 import { runInThisContext } from "vm";
 import { App } from "cdktf";
 import { SmallCluster } from "../../examples/small-cluster/stack";
-import { savedDirectory, savedFile } from "../support/user-files";
+import { savedDirectory, savedFile } from "../support/inputs/user-files";
 
 const KEY = "mesos-constructs:terraformVersion";
 const from = expect.stringMatching(/^aws_ebs_volume\./);

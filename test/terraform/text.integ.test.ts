@@ -3,7 +3,7 @@ import { Construct } from "constructs";
 import * as mesos from "../../lib";
 import { Fixtures } from "../support/api/samples";
 import { newNetwork, newStack, Synthesized, warnings } from "../support/cluster";
-import { evaluate } from "../support/evaluate";
+import { evaluate } from "../support/terraform/evaluate";
 
 const lazy = (text: string) => Lazy.stringValue({ produce: () => text });
 

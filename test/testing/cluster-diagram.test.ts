@@ -3,7 +3,7 @@ import { MesosAgentPool, MesosMasters, NodeGroup, ZooKeeperEnsemble } from "../.
 import { SynthesizedCluster, SynthesizedMachine } from "../../lib/testing";
 import { clusterDiagram } from "../../lib/testing/cluster-diagram";
 import { newNetwork, newStack } from "../support/cluster";
-import { emptyStack, newHosts } from "../support/hosts";
+import { emptyStack, newHosts } from "../support/stacks/hosts";
 import { bookStack } from "./book-stack";
 
 const diagramOf = (stack: TerraformStack) => SynthesizedCluster.fromStack(stack).diagram.split("\n");

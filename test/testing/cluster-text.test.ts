@@ -15,7 +15,7 @@ import {
   ZooKeeperEnsemble,
 } from "../../lib";
 import { newNetwork, newStack } from "../support/cluster";
-import { largeText } from "../support/large-content";
+import { largeText } from "../support/inputs/large-content";
 
 const TOPIC = "arn:aws:sns:eu-west-1:123456789012:operators";
 const script = (word: string) =>

@@ -1,5 +1,5 @@
 import { SynthesizedCluster } from "../../lib";
-import { expandText } from "../support/expand-text";
+import { expandText } from "../support/formats/expand-text";
 import { EXAMPLES, stacksOf } from "../support/scenarios/examples";
 
 test.each(Object.entries(EXAMPLES))("the compact text of %s expands to exactly its text", (_, create) => {

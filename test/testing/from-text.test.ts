@@ -11,7 +11,7 @@ import { OperatingSystem } from "../../lib/machine/operating-system";
 import { SynthesizedCluster } from "../../lib/testing";
 import { readMachineScript } from "../../lib/testing/from-text/machine-script";
 import { newNetwork, newStack } from "../support/cluster";
-import { machineOf } from "../support/one-machine";
+import { machineOf } from "../support/stacks/one-machine";
 
 test("reads a stack of ae4495f3 as that version did", () => {
   const file = join(__dirname, "../released/stack-without-descriptions.json.gz");

@@ -11,7 +11,7 @@ import {
   ZooKeeperEnsemble,
 } from "../../lib";
 import { newNetwork, newStack } from "../support/cluster";
-import { emptyStack, newHosts } from "../support/hosts";
+import { emptyStack, newHosts } from "../support/stacks/hosts";
 
 test("reads existing hosts, with their connection as resources", () => {
   const stack = emptyStack();

@@ -13,7 +13,7 @@ import {
 import { asJinjaTemplate } from "../../lib/cloud-init/jinja";
 import { SynthesizedCluster, SynthesizedMachine } from "../../lib/testing";
 import { newNetwork, newStack } from "../support/cluster";
-import { largeText } from "../support/large-content";
+import { largeText } from "../support/inputs/large-content";
 
 const TYPES = ["m6i.large", "m5.large"];
 const DOMAIN = { fault_domain: { region: { name: "eu" }, zone: { name: "a" } } };

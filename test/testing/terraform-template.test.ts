@@ -3,7 +3,7 @@ import fc from "fast-check";
 import { placeholder } from "../../lib/machine/placeholders";
 import { quotedTemplate, renderTemplate } from "../../lib/terraform/template";
 import { argumentParts, joinParts, TemplatePart, templateParts } from "../../lib/testing/terraform-template";
-import { synthesized } from "../support/references";
+import { synthesized } from "../support/terraform/references";
 
 const EXPRESSIONS = [
   "each.key",

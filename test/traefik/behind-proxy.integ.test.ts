@@ -1,9 +1,9 @@
 import { Secret } from "../../lib";
-import { newCertificate } from "../support/certificate";
 import { describeUnless } from "../support/describe-unless";
 import { eventually } from "../support/eventually";
-import { RunningProxy, startProxy } from "../support/read-only-proxy";
-import { missingForTraefik, realTraefik } from "../support/real-traefik";
+import { newCertificate } from "../support/keys/certificate";
+import { RunningProxy, startProxy } from "../support/services/read-only-proxy";
+import { missingForTraefik, realTraefik } from "../support/services/real-traefik";
 import { freePorts, get, LoopbackCluster } from "./running-traefik";
 import { fragment, traefik } from "./traefik";
 

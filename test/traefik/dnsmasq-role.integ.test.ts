@@ -11,10 +11,10 @@ import { dnsmasqRole } from "../../lib/traefik/network/dnsmasq-role";
 import { PORT } from "../fakes/health/fake-server";
 import { describeUnless } from "../support/describe-unless";
 import { eventually } from "../support/eventually";
-import { ALL_SYSTEMS, MACHINE, machineOf } from "../support/one-machine";
-import { missingSystemdAnalyze, unitComplaints } from "../support/systemd-analyze";
+import { missingSystemdAnalyze, unitComplaints } from "../support/formats/systemd-analyze";
+import { readUnit } from "../support/formats/unit-file";
+import { ALL_SYSTEMS, MACHINE, machineOf } from "../support/stacks/one-machine";
 import { inFolder, missingTools, output } from "../support/tools";
-import { readUnit } from "../support/unit-file";
 
 const ADDRESSES = ["10.20.0.11", "10.20.1.12"];
 const on = (os = OperatingSystem.UBUNTU_24_04, domain = "marathon", addresses = ADDRESSES) =>

@@ -1,8 +1,8 @@
 import { SynthesizedCluster } from "../../lib";
 import { describeUnless } from "../support/describe-unless";
 import { eventually } from "../support/eventually";
-import { RunningProxy, startProxy } from "../support/read-only-proxy";
-import { missingForTraefik, realTraefik } from "../support/real-traefik";
+import { RunningProxy, startProxy } from "../support/services/read-only-proxy";
+import { missingForTraefik, realTraefik } from "../support/services/real-traefik";
 import { definitionAt, PUBLIC_HTTPS, published } from "./published";
 import { ALIVE, DEPLOYING, FAILED, HTTP, task, V1, V2, web } from "./releases";
 import { freePorts, get, LoopbackCluster, RunningApplication } from "./running-traefik";

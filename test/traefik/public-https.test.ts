@@ -1,6 +1,6 @@
 import { ClusterNetwork, SynthesizedCluster, TraefikDiscovery, TraefikDiscoveryProps } from "../../lib";
 import { Synthesized } from "../support/cluster";
-import { newHosts } from "../support/hosts";
+import { newHosts } from "../support/stacks/hosts";
 import { PUBLIC_HTTPS, published } from "./published";
 import { SHA256, tomlOf, traefik } from "./traefik";
 

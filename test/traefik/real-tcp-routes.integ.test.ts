@@ -4,7 +4,7 @@ import { setTimeout } from "timers/promises";
 import { SynthesizedCluster } from "../../lib";
 import { describeUnless } from "../support/describe-unless";
 import { eventually } from "../support/eventually";
-import { missingForTraefik, realTraefik } from "../support/real-traefik";
+import { missingForTraefik, realTraefik } from "../support/services/real-traefik";
 import { Application, definitionAt, published } from "./published";
 import { freePorts, get, LoopbackCluster } from "./running-traefik";
 

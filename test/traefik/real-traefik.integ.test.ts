@@ -1,10 +1,10 @@
 import { ChildProcess } from "child_process";
 import { Duration, Secret, SynthesizedCluster, TraefikDiscoveryProps, TraefikLogLevel } from "../../lib";
 import { TraefikContext } from "../../lib/traefik/traefik-model";
-import { newCertificate } from "../support/certificate";
 import { describeUnless } from "../support/describe-unless";
 import { eventually } from "../support/eventually";
-import { missingForTraefik, realTraefik } from "../support/real-traefik";
+import { newCertificate } from "../support/keys/certificate";
+import { missingForTraefik, realTraefik } from "../support/services/real-traefik";
 import { Application, definitionAt, PUBLIC_HTTPS, published } from "./published";
 import { freePorts, get, LoopbackCluster } from "./running-traefik";
 import { fragment, traefik } from "./traefik";

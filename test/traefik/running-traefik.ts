@@ -7,10 +7,10 @@ import { AddressInfo } from "net";
 import { tmpdir } from "os";
 import { dirname, join } from "path";
 import { MachineFragment } from "../../lib/machine/machine-fragment";
-import { Certificate } from "../support/certificate";
 import { eventually } from "../support/eventually";
-import { pythonPath } from "../support/pythons";
-import { realTraefik } from "../support/real-traefik";
+import { Certificate } from "../support/keys/certificate";
+import { pythonPath } from "../support/programs/pythons";
+import { realTraefik } from "../support/services/real-traefik";
 import { filled } from "./traefik";
 
 export interface Answer {

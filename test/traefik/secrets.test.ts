@@ -15,7 +15,7 @@ import {
 import { archive, LIBRARY } from "../marathon/marathons";
 import { archive as metronomeArchive } from "../metronome/metronomes";
 import { newNetwork, newStack, Synthesized, warnings } from "../support/cluster";
-import { steps } from "../support/steps";
+import { steps } from "../support/steps/steps";
 
 const access = MachineAccess.ssh();
 const allowedSecrets = { parameterPaths: ["/apps"] };

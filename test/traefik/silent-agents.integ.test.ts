@@ -2,7 +2,7 @@ import { ChildProcessWithoutNullStreams, spawn } from "child_process";
 import { once } from "events";
 import { createServer, Socket } from "net";
 import { eventually } from "../support/eventually";
-import { pythonPath, PYTHONS } from "../support/pythons";
+import { pythonPath, PYTHONS } from "../support/programs/pythons";
 import { ALIVE, task, V1, web } from "./releases";
 import { get, LoopbackCluster } from "./running-traefik";
 import { fragment, traefik } from "./traefik";

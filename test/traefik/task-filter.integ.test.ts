@@ -1,9 +1,9 @@
 import { once } from "events";
 import { IncomingMessage, request } from "http";
 import { TraefikDiscoveryProps } from "../../lib";
-import { newCertificate } from "../support/certificate";
 import { eventually } from "../support/eventually";
-import { PYTHONS } from "../support/pythons";
+import { newCertificate } from "../support/keys/certificate";
+import { PYTHONS } from "../support/programs/pythons";
 import { ALIVE, COMMAND, DEPLOYING, FAILED, HTTP, IGNORED, task, V1, V2, V3, web } from "./releases";
 import { freePorts, get, LoopbackCluster, RunningApplication } from "./running-traefik";
 import { fragment, traefik } from "./traefik";

@@ -1,9 +1,9 @@
 import { Duration, OperatingSystem, TraefikDiscoveryProps } from "../../lib";
 import { checkPublicHost, PublicModel } from "../../lib/traefik/network/public-model";
 import { checkTraefikSettings, entryPointPorts, entryPointsOf } from "../../lib/traefik/traefik-model";
-import { casesOf, NO_SECRET, SECRET, testValues } from "../support/edge-cases";
-import { MACHINE } from "../support/one-machine";
-import { settingsOf } from "../support/unit-file";
+import { settingsOf } from "../support/formats/unit-file";
+import { casesOf, NO_SECRET, SECRET, testValues } from "../support/inputs/edge-cases";
+import { MACHINE } from "../support/stacks/one-machine";
 import { fragment, traefik } from "./traefik";
 
 const V1 = "1.7.34";

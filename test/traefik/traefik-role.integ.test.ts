@@ -2,10 +2,10 @@ import fc from "fast-check";
 import { Duration, OperatingSystem, Secret, TraefikLogLevel } from "../../lib";
 import { TraefikDiscoveryProps } from "../../lib/traefik/traefik-props";
 import { describeUnless } from "../support/describe-unless";
-import { ALL_SYSTEMS } from "../support/one-machine";
-import { missingSystemdAnalyze, unitComplaints } from "../support/systemd-analyze";
-import { missingTomllib, readToml } from "../support/toml";
-import { settingsOf } from "../support/unit-file";
+import { missingSystemdAnalyze, unitComplaints } from "../support/formats/systemd-analyze";
+import { missingTomllib, readToml } from "../support/formats/toml";
+import { settingsOf } from "../support/formats/unit-file";
+import { ALL_SYSTEMS } from "../support/stacks/one-machine";
 import { PUBLIC_HTTPS } from "./published";
 import { filled, fragment, tomlOf, traefik } from "./traefik";
 

@@ -3,7 +3,7 @@ import { OperatingSystem } from "../../lib/machine/operating-system";
 import { traefikRole } from "../../lib/traefik/daemon/traefik-role";
 import { resolveTraefik, TraefikModel, TraefikContext } from "../../lib/traefik/traefik-model";
 import { TraefikDiscoveryProps } from "../../lib/traefik/traefik-props";
-import { MACHINE } from "../support/one-machine";
+import { MACHINE } from "../support/stacks/one-machine";
 
 export const SHA256 = "0123456789abcdef".repeat(4);
 

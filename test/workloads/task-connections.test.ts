@@ -3,7 +3,7 @@ import { SecurityGroup } from "@cdktf/provider-aws/lib/security-group";
 import { Testing } from "cdktf";
 import { AgentScaling, Connections, Port } from "../../lib";
 import { newStack, Synthesized } from "../support/cluster";
-import { cycleIn } from "../support/cycles";
+import { cycleIn } from "../support/terraform/cycles";
 import { needsCluster, withAspects } from "./needs-cluster";
 
 const POSTGRES = Port.tcp(5432);

@@ -1,5 +1,5 @@
 import { Duration } from "../../lib";
-import { savedFile } from "../support/user-files";
+import { savedFile } from "../support/inputs/user-files";
 import { ensemble } from "./zoo-cfg";
 
 test("a file gives the result of the typed properties", () => {

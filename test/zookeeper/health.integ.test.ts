@@ -4,7 +4,7 @@ import { join } from "path";
 import { Size } from "../../lib/core";
 import { ZooKeeperEnsembleProps } from "../../lib/zookeeper/zookeeper-ensemble";
 import { describeUnless } from "../support/describe-unless";
-import { health } from "../support/run-health";
+import { health } from "../support/programs/run-health";
 import { become, ensembleOnLoopback, Member, missingServer } from "../support/zookeeper/members";
 
 describeUnless(missingServer, "health checks of real ZooKeeper members", () => {

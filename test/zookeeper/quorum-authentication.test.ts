@@ -3,9 +3,9 @@ import { Secret } from "../../lib/machine/secrets/secret";
 import { QuorumAuthentication } from "../../lib/zookeeper/quorum-authentication";
 import { ZooKeeperModel } from "../../lib/zookeeper/zookeeper-model";
 import { zooKeeperRole } from "../../lib/zookeeper/zookeeper-role";
-import { ensemble } from "../support/ensemble";
-import { readProperties } from "../support/java-properties";
-import { settingsOf } from "../support/unit-file";
+import { readProperties } from "../support/formats/java-properties";
+import { settingsOf } from "../support/formats/unit-file";
+import { ensemble } from "../support/stacks/ensemble";
 
 const { CENTOS_7, DEBIAN_12, RHEL_7, UBUNTU_16_04, UBUNTU_22_04, UBUNTU_24_04 } = OperatingSystem;
 const password = Secret.fromParameter("/zookeeper/quorum");

@@ -3,7 +3,7 @@ import { readdirSync, readFileSync } from "fs";
 import { join } from "path";
 import { OperatingSystem, SynthesizedCluster, ZooKeeperEnsemble, ZooKeeperPackages } from "../../lib";
 import { newNetwork, newStack, warnings } from "../support/cluster";
-import { savedDirectory } from "../support/user-files";
+import { savedDirectory } from "../support/inputs/user-files";
 
 const { DEBIAN_12, UBUNTU_22_04, UBUNTU_24_04 } = OperatingSystem;
 

@@ -8,10 +8,10 @@ import {
   ZooKeeperModel,
 } from "../../lib/zookeeper/zookeeper-model";
 import { zooKeeperRole } from "../../lib/zookeeper/zookeeper-role";
-import { ADOPTED, casesOf, contentOf, SECRET, testValues } from "../support/edge-cases";
-import { ensemble } from "../support/ensemble";
-import { MACHINE } from "../support/one-machine";
-import { settingsOf } from "../support/unit-file";
+import { settingsOf } from "../support/formats/unit-file";
+import { ADOPTED, casesOf, contentOf, SECRET, testValues } from "../support/inputs/edge-cases";
+import { ensemble } from "../support/stacks/ensemble";
+import { MACHINE } from "../support/stacks/one-machine";
 
 const PATH = "Stack/Zk";
 const hostnames = ["zk-1", "zk-2", "zk-3"];

@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { Duration, Size } from "../../lib/core";
 import { ZooKeeperEnsembleProps } from "../../lib/zookeeper/zookeeper-ensemble";
-import { ensemble } from "../support/ensemble";
+import { ensemble } from "../support/stacks/ensemble";
 
 test("has defaults for all settings", () => {
   const { heapSize, installed, kept, ...model } = ensemble();

@@ -4,10 +4,10 @@ import { mergeRoles } from "../../lib/machine/merge";
 import { OperatingSystem } from "../../lib/machine/operating-system";
 import { ZooKeeperModel } from "../../lib/zookeeper/zookeeper-model";
 import { zooKeeperRole } from "../../lib/zookeeper/zookeeper-role";
-import { ensemble } from "../support/ensemble";
-import { readProperties } from "../support/java-properties";
-import { ALL_SYSTEMS } from "../support/one-machine";
-import { readUnit, settingsOf } from "../support/unit-file";
+import { readProperties } from "../support/formats/java-properties";
+import { readUnit, settingsOf } from "../support/formats/unit-file";
+import { ensemble } from "../support/stacks/ensemble";
+import { ALL_SYSTEMS } from "../support/stacks/one-machine";
 
 const on = (model: ZooKeeperModel, hostname = "zk-1") =>
   zooKeeperRole("Stack/Zk", OperatingSystem.DEBIAN_12, model).configure({

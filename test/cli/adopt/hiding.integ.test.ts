@@ -1,5 +1,5 @@
 import { evaluateInProgram } from "../../fakes/adopt/fake-host";
-import { PYTHONS } from "../../support/pythons";
+import { PYTHONS } from "../../support/programs/pythons";
 
 /** Each `<...>` is a password. */
 const TEXTS = [

@@ -6,7 +6,7 @@ import { MachineReport } from "../../../cli/commands/adopt/reading/machine-repor
 import { FakeApiServers } from "../../fakes/adopt/fake-api-servers";
 import { FakeHost, reportsOf } from "../../fakes/adopt/fake-host";
 import { ACLS, fakeMixedCluster, SECRET, VOLUME } from "../../fakes/adopt/mixed-cluster";
-import { PYTHONS } from "../../support/pythons";
+import { PYTHONS } from "../../support/programs/pythons";
 import { temporaryFolder } from "../../support/tools";
 
 const folder = temporaryFolder();

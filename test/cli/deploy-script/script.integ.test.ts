@@ -6,7 +6,7 @@ import { projectFiles } from "../../../cli/commands/init/project";
 import libraryPackage from "../../../package.json";
 import { PROJECT } from "../../../scripts/embedded-aws/folders";
 import { terraformEnvironment } from "../../../scripts/embedded-aws/terraform-environment";
-import { README_NODE, withNode } from "../../support/node-versions";
+import { README_NODE, withNode } from "../../support/package/node-versions";
 import { output, temporaryFolder } from "../../support/tools";
 
 const BUNDLE = "build/cli/deploy.js";

@@ -11,9 +11,9 @@ import { KNOWN_AFTER_APPLY } from "../../../lib/contracts/software/software-list
 import { missingForVendors } from "../../fakes/vendors/repositories";
 import { newNetwork, newStack } from "../../support/cluster";
 import { describeUnless } from "../../support/describe-unless";
-import { newHosts } from "../../support/hosts";
 import { asCommandsRead } from "../../support/reference/examples";
 import { EXAMPLES } from "../../support/scenarios/examples";
+import { newHosts } from "../../support/stacks/hosts";
 import { addMachine, addScalingMachines } from "../vendor-stack";
 import { aws, error, expire, machine, mesos, pathWith, project, secretFile, setUpVendors, step } from "./step";
 

@@ -11,9 +11,9 @@ import { MachineFragment } from "../../../lib/machine/machine-fragment";
 import { deb, publishApt } from "../../fakes/vendors/repositories";
 import { VendorKey } from "../../fakes/vendors/vendor-key";
 import { VendorServers } from "../../fakes/vendors/vendor-servers";
-import { bundledEarlyCheck } from "../../support/bundled-command";
-import { newCertificate } from "../../support/certificate";
-import { Project } from "../../support/project";
+import { newCertificate } from "../../support/keys/certificate";
+import { bundledEarlyCheck } from "../../support/package/bundled-command";
+import { Project } from "../../support/projects/project";
 import { output } from "../../support/tools";
 import { addMachine, APT, download, fromApt, HOST, KEY_URL } from "../vendor-stack";
 

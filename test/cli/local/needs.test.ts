@@ -9,9 +9,9 @@ import { readStacks, Stack } from "../../../cli/stacks/stacks";
 import * as mesos from "../../../lib";
 import { requirementsOf } from "../../../lib/contracts/software/lock-file";
 import { newNetwork, newStack } from "../../support/cluster";
-import { newHosts } from "../../support/hosts";
-import { scalingPool } from "../../support/scaling-pool";
-import { savedDirectory } from "../../support/user-files";
+import { savedDirectory } from "../../support/inputs/user-files";
+import { newHosts } from "../../support/stacks/hosts";
+import { scalingPool } from "../../support/stacks/scaling-pool";
 
 const NO_SOFTWARE = { downloads: [], replaced: [] };
 const DATABASE = "arn:aws:secretsmanager:eu-west-1:999999999999:secret:database-AbCdEf";

@@ -1,8 +1,8 @@
 import { chmodSync, readFileSync } from "fs";
 import { join } from "path";
 import { EMULATOR } from "../../../cli/commands/local/images";
+import { savedDirectory } from "../../support/inputs/user-files";
 import { output } from "../../support/tools";
-import { savedDirectory } from "../../support/user-files";
 
 const python = (folder: string, ...words: string[]) =>
   output("python3", ["-B", ...words], { env: { ...process.env, PYTHONPATH: join(EMULATOR, folder) } });

@@ -5,7 +5,7 @@ import { createServer } from "http";
 import { AddressInfo } from "net";
 import { join } from "path";
 import { digestOf } from "../../../cli/commands/local/images";
-import { Ended, Project } from "../../support/project";
+import { Ended, Project } from "../../support/projects/project";
 import { output } from "../../support/tools";
 
 const ROOT = join(__dirname, "../../..");

@@ -5,8 +5,8 @@ import { OperatingSystem } from "../../../lib";
 import { pythonProgram } from "../../../lib/bundler/program";
 import { scriptFor } from "../../../lib/contracts/programs/program-call";
 import { checkedReport } from "../../contracts/check";
-import { PYTHONS } from "../../support/pythons";
-import { runLocally } from "../../support/setting-scripts";
+import { PYTHONS } from "../../support/programs/pythons";
+import { runLocally } from "../../support/steps/setting-scripts";
 
 const agent = (id: string, hostname: string, fields = {}) => ({
   id,

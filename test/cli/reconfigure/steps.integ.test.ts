@@ -3,7 +3,7 @@ import { planText } from "../../../cli/commands/reconfigure/plan";
 import { electionsOfResize } from "../../../cli/voters/election-counts";
 import { nextStage, onlyIn, stagesTo, withoutRemoval } from "../../../cli/voters/steps";
 import { Stage } from "../../../lib/contracts/voters/stages";
-import { canSplit, Quorum } from "../../support/quorums";
+import { canSplit, Quorum } from "../../support/steps/quorums";
 
 const KINDS = ["ZooKeeper", "masters", "both"] as const;
 type Kind = (typeof KINDS)[number];

@@ -1,7 +1,7 @@
 import { writeFileSync } from "fs";
 import { join } from "path";
 import { App, TerraformLocal, TerraformOutput, TerraformStack } from "cdktf";
-import { Project } from "../../support/project";
+import { Project } from "../../support/projects/project";
 
 const project = new Project();
 afterAll(() => project.remove());

@@ -2,7 +2,7 @@ import { readFileSync, symlinkSync, writeFileSync } from "fs";
 import { join } from "path";
 import libraryPackage from "../../../package.json";
 import { fakeDaemon, fakeInventoryMachine } from "../../fakes/adopt/fake-inventory";
-import { Project } from "../../support/project";
+import { Project } from "../../support/projects/project";
 import { output } from "../../support/tools";
 
 const ROOT = join(__dirname, "../../..");

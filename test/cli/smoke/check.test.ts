@@ -1,4 +1,4 @@
-import { Project } from "../../support/project";
+import { Project } from "../../support/projects/project";
 import { addMachine } from "../vendor-stack";
 
 const project = new Project();

@@ -2,7 +2,7 @@ import { spawn, spawnSync } from "child_process";
 import { once } from "events";
 import { closeSync, openSync } from "fs";
 import { text } from "stream/consumers";
-import { Project } from "../../support/project";
+import { Project } from "../../support/projects/project";
 import { closedMasters } from "./closed-masters";
 
 const project = new Project();

@@ -1,7 +1,7 @@
 import { X509Certificate } from "crypto";
 import { readdirSync, readFileSync, writeFileSync } from "fs";
 import { join } from "path";
-import { Project } from "../../support/project";
+import { Project } from "../../support/projects/project";
 import { closedMasters } from "./closed-masters";
 
 /** An empty Parameter Store, which keeps each request for a new parameter in a file. */

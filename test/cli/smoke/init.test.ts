@@ -3,7 +3,7 @@ import { mkdtempSync, readdirSync, readFileSync, symlinkSync, writeFileSync } fr
 import { join } from "path";
 import { gzipSync } from "zlib";
 import libraryPackage from "../../../package.json";
-import { Project } from "../../support/project";
+import { Project } from "../../support/projects/project";
 import { output } from "../../support/tools";
 
 const ARCHIVE = `mesos-constructs-${libraryPackage.version}.tgz`;

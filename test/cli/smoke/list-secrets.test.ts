@@ -1,4 +1,4 @@
-import { Project } from "../../support/project";
+import { Project } from "../../support/projects/project";
 import { closedMasters } from "./closed-masters";
 
 const project = new Project();

@@ -2,8 +2,8 @@ import { spawnSync } from "child_process";
 import { readdirSync, readFileSync, writeFileSync } from "fs";
 import { join } from "path";
 import { EMULATOR } from "../../../cli/commands/local/images";
-import { Project } from "../../support/project";
-import { savedDirectory } from "../../support/user-files";
+import { savedDirectory } from "../../support/inputs/user-files";
+import { Project } from "../../support/projects/project";
 import { closedMasters } from "./closed-masters";
 
 const project = new Project();

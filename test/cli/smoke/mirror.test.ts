@@ -2,8 +2,8 @@ import { readFileSync, writeFileSync } from "fs";
 import { join } from "path";
 import { objectUrl } from "../../../lib/contracts/software/lock-file";
 import { VendorServers } from "../../fakes/vendors/vendor-servers";
-import { newCertificate } from "../../support/certificate";
-import { Project } from "../../support/project";
+import { newCertificate } from "../../support/keys/certificate";
+import { Project } from "../../support/projects/project";
 import { addMachine, download, HOST, sha256 } from "../vendor-stack";
 
 /** The folder `bucket` stands for the bucket. */

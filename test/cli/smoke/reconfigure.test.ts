@@ -1,6 +1,6 @@
 import { writeFileSync } from "fs";
 import { join } from "path";
-import { Project } from "../../support/project";
+import { Project } from "../../support/projects/project";
 import { closedMasters } from "./closed-masters";
 
 const project = new Project();

@@ -1,6 +1,6 @@
 import { writeFileSync } from "fs";
 import { join } from "path";
-import { Project } from "../../support/project";
+import { Project } from "../../support/projects/project";
 import { recordedPlan } from "../../support/review/recorded-plans";
 import type { ScenarioName } from "../../support/review/scenarios";
 

@@ -1,5 +1,5 @@
 import { TaskCluster } from "../../fakes/tasks/task-cluster";
-import { logIn } from "../../support/browse";
+import { logIn } from "../../support/services/browse";
 import { deployed } from "../deployed-stack";
 
 let tasks: TaskCluster;

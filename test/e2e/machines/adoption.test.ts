@@ -1,8 +1,8 @@
 import { writeFileSync } from "fs";
 import { join } from "path";
 import { eventually } from "../../support/eventually";
+import { newKeyPair } from "../../support/keys/ssh-keys";
 import { describeMachines, Machine, VendorRepository } from "../../support/machine";
-import { newKeyPair } from "../../support/ssh-keys";
 import { temporaryFolder } from "../../support/tools";
 import { AdoptedProject } from "./adoption/adopted-project";
 import { bookRepository, buildByHand, emptyMachines, PASSWORDS } from "./adoption/book-cluster";

@@ -8,9 +8,9 @@ import { EmbeddedAws } from "../../../scripts/embedded-aws/embedded-aws";
 import { AWS_NAMES, connect, trust } from "../../fakes/secrets/aws-on-bench";
 import { FakeAws } from "../../fakes/secrets/fake-aws";
 import { Builds } from "../../support/builds";
-import { newCertificate } from "../../support/certificate";
 import { newStack } from "../../support/cluster";
 import { eventually } from "../../support/eventually";
+import { newCertificate } from "../../support/keys/certificate";
 import { Bench, describeMachines, Machine, openVpc } from "../../support/machine";
 
 const operatingSystem = OperatingSystem.DEBIAN_12;

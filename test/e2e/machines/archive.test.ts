@@ -14,14 +14,14 @@ import {
 } from "../../../lib";
 import { renderScript } from "../../../lib/in-place-update/render-script";
 import { fillPlaceholders } from "../../../lib/machine/placeholders";
+import { missingLibrary, programWithLibrary, putProgram } from "../../support/builds/mesos-build";
 import { newNetwork, newStack } from "../../support/cluster";
 import { Bench, describeMachines, VendorRepository, vendorRepository } from "../../support/machine";
 import { buildPackagesLayer } from "../../support/machine/base";
 import { dependenciesOf, mesosDebFile } from "../../support/machine/mesos-debs";
-import { machineConfigs } from "../../support/machine-configs";
-import { missingLibrary, programWithLibrary, putProgram } from "../../support/mesos-build";
-import { MACHINE } from "../../support/one-machine";
 import { plannedVpc } from "../../support/plan/planned-vpc";
+import { machineConfigs } from "../../support/stacks/machine-configs";
+import { MACHINE } from "../../support/stacks/one-machine";
 import { output } from "../../support/tools";
 import { Cluster } from "./cluster";
 import { mirror } from "./mirror";

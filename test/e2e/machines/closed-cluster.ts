@@ -2,8 +2,8 @@ import { readFileSync, writeFileSync } from "fs";
 import { join } from "path";
 import { AWS_NAMES } from "../../fakes/secrets/aws-on-bench";
 import { daemonScript } from "../../fakes/vendors/fake-downloads";
-import { newCertificate } from "../../support/certificate";
 import { eventually } from "../../support/eventually";
+import { newCertificate } from "../../support/keys/certificate";
 import { Machine } from "../../support/machine";
 import { FINISHED, withTaskUser } from "./tasks";
 

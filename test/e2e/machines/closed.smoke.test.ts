@@ -42,10 +42,10 @@ import {
   started,
 } from "../../fakes/vendors/fake-downloads";
 import { packFakeTelegraf } from "../../fakes/vendors/fake-telegraf";
-import { certificateOf, newAuthority, tenAuthorities } from "../../support/certificate";
+import { generateSecrets } from "../../support/aws/generate-secrets";
 import { newNetwork, newStack } from "../../support/cluster";
 import { eventually } from "../../support/eventually";
-import { generateSecrets } from "../../support/generate-secrets";
+import { certificateOf, newAuthority, tenAuthorities } from "../../support/keys/certificate";
 import { Bench, buildPackagesLayer, describeMachines, Machine, vendorRepository, VendorRepository } from "../../support/machine";
 import { CompanyNetwork } from "../../support/machine/company-network";
 import { plannedObjects } from "../../support/plan/planned-objects";

@@ -17,10 +17,10 @@ import {
 } from "../../../lib";
 import { connect } from "../../fakes/secrets/aws-on-bench";
 import { FakeAws } from "../../fakes/secrets/fake-aws";
+import { generateSecrets } from "../../support/aws/generate-secrets";
 import { newNetwork, newStack } from "../../support/cluster";
 import { describeWithTerraform } from "../../support/embedded-aws";
 import { eventually } from "../../support/eventually";
-import { generateSecrets } from "../../support/generate-secrets";
 import { describeMachines, Machine, vendorRepository, VendorRepository } from "../../support/machine";
 import { INTERNET } from "../../support/machine/internet";
 import { awsCertificate, documented, DOMAIN, isElectionOpen, lookAround, startTask } from "./closed-cluster";

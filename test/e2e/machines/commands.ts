@@ -1,6 +1,6 @@
 import { ChildProcess } from "child_process";
 import { eventually } from "../../support/eventually";
-import { Ended } from "../../support/project";
+import { Ended } from "../../support/projects/project";
 import { Operator, Run } from "./operator";
 import { RunningCluster } from "./running-cluster";
 

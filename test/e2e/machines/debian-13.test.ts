@@ -18,6 +18,7 @@ import { shellQuote } from "../../../lib/machine/files/formats";
 import { VendorKey } from "../../fakes/vendors/vendor-key";
 import { newNetwork, newStack } from "../../support/cluster";
 import { describeWithTerraform } from "../../support/embedded-aws";
+import { savedDirectory } from "../../support/inputs/user-files";
 import {
   Bench,
   buildDebian13,
@@ -29,8 +30,7 @@ import {
   VendorRepository,
 } from "../../support/machine";
 import { INTERNET } from "../../support/machine/internet";
-import { machineOf } from "../../support/one-machine";
-import { savedDirectory } from "../../support/user-files";
+import { machineOf } from "../../support/stacks/one-machine";
 import { mirror } from "./mirror";
 import { RunningCluster, SshAccess } from "./running-cluster";
 import { stoppedSince } from "./starts";

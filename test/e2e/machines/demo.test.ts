@@ -1,8 +1,8 @@
 import { readFileSync } from "fs";
 import { join } from "path";
 import { PROJECT } from "../../../scripts/embedded-aws/folders";
-import { demo } from "../../support/demo";
 import { describeMachines } from "../../support/machine";
+import { demo } from "../../support/projects/demo";
 
 /** The lines of the manual's transcript, up to their ellipses. */
 const TRANSCRIPT = (

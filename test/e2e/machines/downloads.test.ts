@@ -10,7 +10,7 @@ import { OperatingSystem } from "../../../lib/machine/operating-system";
 import { DcosInstaller } from "../../../lib/packages/dcos-installer";
 import { dcosPackage, fakeInstaller, FakeInstaller, sharedLibrary } from "../../fakes/vendors/fake-installer";
 import { Bench, describeMachines, Machine, openVpc } from "../../support/machine";
-import { machineOf } from "../../support/one-machine";
+import { machineOf } from "../../support/stacks/one-machine";
 
 const UNIT = "[Service]\nExecStart=/bin/sleep infinity\n[Install]\nWantedBy=multi-user.target\n";
 

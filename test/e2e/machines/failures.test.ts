@@ -10,6 +10,7 @@ import {
 } from "../../../lib";
 import { renderCloudConfig } from "../../../lib/cloud-init/render";
 import { newNetwork, newStack } from "../../support/cluster";
+import { KEY } from "../../support/keys/signing-key";
 import {
   Bench,
   describeMachines,
@@ -20,9 +21,8 @@ import {
   vendorRepository,
 } from "../../support/machine";
 import { IMPATIENT, secondsSlept } from "../../support/machine/impatient";
-import { machineOf } from "../../support/one-machine";
 import { plannedVpc } from "../../support/plan/planned-vpc";
-import { KEY } from "../../support/signing-key";
+import { machineOf } from "../../support/stacks/one-machine";
 import { mirror } from "./mirror";
 
 interface Mistake {

@@ -17,9 +17,9 @@ import {
   Size,
   ZooKeeperEnsemble,
 } from "../../../lib";
-import { newAuthority } from "../../support/certificate";
 import { newNetwork, newStack } from "../../support/cluster";
 import { eventually } from "../../support/eventually";
+import { newAuthority } from "../../support/keys/certificate";
 import { Bench, buildPackagesLayer, describeMachines, Machine, vendorRepository, VendorRepository } from "../../support/machine";
 import { INTERNET } from "../../support/machine/internet";
 import { run } from "../../support/machine/process";

@@ -18,7 +18,7 @@ import {
 } from "../../../lib";
 import { NullResource } from "../../../lib/core/null-provider";
 import { eventually } from "../../support/eventually";
-import { emptyStack, infos } from "../../support/hosts";
+import { newKeyPair } from "../../support/keys/ssh-keys";
 import {
   Bench,
   buildPackagesLayer,
@@ -29,9 +29,9 @@ import {
   vendorRepository,
 } from "../../support/machine";
 import { run } from "../../support/machine/process";
-import { Project } from "../../support/project";
-import { newKeyPair } from "../../support/ssh-keys";
-import { Terraform } from "../../support/terraform";
+import { Project } from "../../support/projects/project";
+import { emptyStack, infos } from "../../support/stacks/hosts";
+import { Terraform } from "../../support/terraform/terraform";
 import { temporaryFolder } from "../../support/tools";
 import { Cluster } from "./cluster";
 import { printFigure } from "./figures";

@@ -24,9 +24,9 @@ import {
 import { connect, trust } from "../../fakes/secrets/aws-on-bench";
 import { FakeAws } from "../../fakes/secrets/fake-aws";
 import { Download, FakeDownloads } from "../../fakes/vendors/fake-downloads";
+import { generateSecrets } from "../../support/aws/generate-secrets";
 import { newNetwork, newStack } from "../../support/cluster";
 import { eventually } from "../../support/eventually";
-import { generateSecrets } from "../../support/generate-secrets";
 import { Bench, buildPackagesLayer, describeMachines, Machine, vendorRepository, VendorRepository } from "../../support/machine";
 import { INTERNET } from "../../support/machine/internet";
 import { plannedObjects } from "../../support/plan/planned-objects";
@@ -39,8 +39,8 @@ import {
   plannedInstances,
   prometheusProgram,
   WITHOUT_AWS,
-} from "../../support/prometheus";
-import { realTraefikRelease } from "../../support/real-traefik";
+} from "../../support/services/prometheus";
+import { realTraefikRelease } from "../../support/services/real-traefik";
 import { temporaryFolder } from "../../support/tools";
 import { awsCertificate, DOMAIN } from "./closed-cluster";
 import { printFigure } from "./figures";

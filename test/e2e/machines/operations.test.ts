@@ -22,13 +22,13 @@ import {
   Size,
   ZooKeeperEnsemble,
 } from "../../../lib";
-import { newAuthority } from "../../support/certificate";
 import { newNetwork, newStack, Synthesized } from "../../support/cluster";
 import { eventually } from "../../support/eventually";
+import { newAuthority } from "../../support/keys/certificate";
 import { Bench, buildPackagesLayer, describeMachines, Machine, vendorRepository, VendorRepository } from "../../support/machine";
 import { plannedVpc } from "../../support/plan/planned-vpc";
-import { withPlainReferences } from "../../support/run-step";
-import { settingScripts } from "../../support/setting-scripts";
+import { withPlainReferences } from "../../support/steps/run-step";
+import { settingScripts } from "../../support/steps/setting-scripts";
 import { mirror } from "./mirror";
 
 const PASSWORD = `op'er"at\\\u00fcr`;

@@ -5,11 +5,11 @@ import { join } from "path";
 import { text } from "stream/consumers";
 import { setTimeout } from "timers/promises";
 import { installFake } from "../../fakes/fake-programs";
-import { installAwsCli } from "../../support/aws-cli";
+import { installAwsCli } from "../../support/aws/aws-cli";
 import { Machine } from "../../support/machine";
 import { AppliedResource } from "../../support/plan/plan";
 import { appliedVpc } from "../../support/plan/planned-vpc";
-import { Ended, Project } from "../../support/project";
+import { Ended, Project } from "../../support/projects/project";
 import { RunningCluster } from "./running-cluster";
 
 /** What a test does while Terraform replaces a machine. */

@@ -1,5 +1,5 @@
-import { Chromium, Tab } from "../../support/chromium";
 import { eventually } from "../../support/eventually";
+import { Chromium, Tab } from "../../support/services/chromium";
 import { withCommands } from "./commands";
 import { RunningCluster } from "./running-cluster";
 

@@ -1,10 +1,10 @@
 import { connect, trust } from "../../fakes/secrets/aws-on-bench";
 import { FakeAws } from "../../fakes/secrets/fake-aws";
 import { FakeDownloads } from "../../fakes/vendors/fake-downloads";
-import { generateSecrets } from "../../support/generate-secrets";
+import { generateSecrets } from "../../support/aws/generate-secrets";
 import { Machine, vendorRepository } from "../../support/machine";
 import { appliedRoles } from "../../support/plan/planned-roles";
-import { realTraefikRelease } from "../../support/real-traefik";
+import { realTraefikRelease } from "../../support/services/real-traefik";
 import { awsCertificate, DOMAIN } from "./closed-cluster";
 import { answersDuring, publicRequest, publicTarget } from "./public-entry";
 import { useRealInstaller } from "./real-installer";

@@ -5,11 +5,11 @@ import { App, LocalBackend, TerraformStack } from "cdktf";
 import { MachineAccess, SshAccessOptions } from "../../../lib";
 import { EmbeddedAws } from "../../../scripts/embedded-aws/embedded-aws";
 import { fakeSystemsManager } from "../../fakes/fake-systems-manager";
+import { newKeyPair } from "../../support/keys/ssh-keys";
 import { Bench, buildPackagesLayer, Machine, VendorRepository } from "../../support/machine";
 import { AppliedResource } from "../../support/plan/plan";
 import { appliedVpc } from "../../support/plan/planned-vpc";
-import { newKeyPair } from "../../support/ssh-keys";
-import { ResourceChange, Terraform } from "../../support/terraform";
+import { ResourceChange, Terraform } from "../../support/terraform/terraform";
 import { Cluster, Members } from "./cluster";
 import { printFigure } from "./figures";
 

@@ -4,11 +4,11 @@ import { tmpdir } from "os";
 import { dirname, join } from "path";
 import { AWS_NAMES, connect, trust } from "../../fakes/secrets/aws-on-bench";
 import { FakeAws, Role, Setup } from "../../fakes/secrets/fake-aws";
-import { newCertificate } from "../../support/certificate";
+import { newCertificate } from "../../support/keys/certificate";
 import { Bench, describeMachines, Machine } from "../../support/machine";
 import { plannedRoles } from "../../support/plan/planned-roles";
 import { plannedVpc } from "../../support/plan/planned-vpc";
-import { pythonNamed } from "../../support/pythons";
+import { pythonNamed } from "../../support/programs/pythons";
 import { output } from "../../support/tools";
 import { expectedFiles, secretStack, secretValues } from "./secret-stack";
 

@@ -13,9 +13,9 @@ import {
   Size,
   ZooKeeperEnsemble,
 } from "../../../lib";
-import { newAuthority } from "../../support/certificate";
 import { newNetwork, newStack } from "../../support/cluster";
 import { eventually } from "../../support/eventually";
+import { newAuthority } from "../../support/keys/certificate";
 import { Bench, buildPackagesLayer, describeMachines, Machine, vendorRepository, VendorRepository } from "../../support/machine";
 import { plannedVpc } from "../../support/plan/planned-vpc";
 import { HealthOfMachines } from "./health";

@@ -11,7 +11,7 @@ import {
 } from "../../../lib";
 import { daemonScript, FakeDownloads, started } from "../../fakes/vendors/fake-downloads";
 import { fakeInstaller, INSTALLER_RAN } from "../../fakes/vendors/fake-installer";
-import { newCertificate } from "../../support/certificate";
+import { newCertificate } from "../../support/keys/certificate";
 import {
   Bench,
   buildPackagesLayer,

@@ -29,7 +29,7 @@ import { daemonScript, FakeDownloads } from "../../fakes/vendors/fake-downloads"
 import { newNetwork, newStack } from "../../support/cluster";
 import { VendorRepository } from "../../support/machine";
 import { INTERNET } from "../../support/machine/internet";
-import { realTraefikRelease } from "../../support/real-traefik";
+import { realTraefikRelease } from "../../support/services/real-traefik";
 import { QUOTA_CPUS, QUOTA_ROLE } from "./drift";
 import { mirror } from "./mirror";
 import { useRealInstaller } from "./real-installer";

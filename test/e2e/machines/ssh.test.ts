@@ -5,11 +5,11 @@ import { Construct } from "constructs";
 import { Duration, MachineAccess, OperatingSystem, SshAccessOptions } from "../../../lib";
 import { anyOf } from "../../../lib/remote/management-host";
 import { RemoteStep } from "../../../lib/remote/remote-step";
+import { SshAgent } from "../../support/keys/ssh-agent";
+import { newKeyPair } from "../../support/keys/ssh-keys";
 import { Bench, describeMachines, Machine, openVpc } from "../../support/machine";
 import { INTERNET } from "../../support/machine/internet";
-import { SshAgent } from "../../support/ssh-agent";
-import { newKeyPair } from "../../support/ssh-keys";
-import { Terraform } from "../../support/terraform";
+import { Terraform } from "../../support/terraform/terraform";
 import { inFolder, output, temporaryFolder } from "../../support/tools";
 
 interface Step {

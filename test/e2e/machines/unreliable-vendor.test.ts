@@ -10,7 +10,7 @@ import { Bench, BenchOptions, describeMachines, Machine, openVpc, vendorReposito
 import { IMPATIENT, secondsSlept } from "../../support/machine/impatient";
 import { runScript } from "../../support/machine/process";
 import { signingKey } from "../../support/machine/vendor";
-import { machineOf } from "../../support/one-machine";
+import { machineOf } from "../../support/stacks/one-machine";
 import { output } from "../../support/tools";
 import { mirror } from "./mirror";
 

@@ -35,16 +35,16 @@ import { FakeDownloads, started } from "../../fakes/vendors/fake-downloads";
 import { publishYum, rpm } from "../../fakes/vendors/repositories";
 import { EXPIRED_ON, VendorKey } from "../../fakes/vendors/vendor-key";
 import { VendorServers } from "../../fakes/vendors/vendor-servers";
-import { newCertificate } from "../../support/certificate";
 import { newNetwork } from "../../support/cluster";
 import { putObjects, putParameter } from "../../support/embedded-aws";
+import { newCertificate } from "../../support/keys/certificate";
 import { Bench, buildPackagesLayer, describeMachines, Machine, openVpc } from "../../support/machine";
 import { INTERNET } from "../../support/machine/internet";
 import { Plan } from "../../support/plan/plan";
 import { plannedObjects } from "../../support/plan/planned-objects";
 import { plannedRoles } from "../../support/plan/planned-roles";
 import { plannedVpc } from "../../support/plan/planned-vpc";
-import { Project } from "../../support/project";
+import { Project } from "../../support/projects/project";
 import { Cluster } from "./cluster";
 
 const LOCATION = "s3://software/mesos";

@@ -9,10 +9,10 @@ import {
   NodeGroup,
   ZooKeeperEnsemble,
 } from "../../../lib";
-import { installAwsCli } from "../../support/aws-cli";
+import { installAwsCli } from "../../support/aws/aws-cli";
 import { newNetwork, newStack, Synthesized } from "../../support/cluster";
 import { describeWithAws } from "../../support/embedded-aws";
-import { Terraform } from "../../support/terraform";
+import { Terraform } from "../../support/terraform/terraform";
 import { temporaryFolder } from "../../support/tools";
 
 /** Records the arguments of the program in place of running it on a master. */

@@ -4,7 +4,7 @@ import { TerraformStack, Testing } from "cdktf";
 import { SynthesizedMachine } from "../../../lib/testing";
 import { EmbeddedAws, withoutMachines } from "../../../scripts/embedded-aws/embedded-aws";
 import { SCENARIOS } from "../../support/scenarios";
-import { Terraform } from "../../support/terraform";
+import { Terraform } from "../../support/terraform/terraform";
 
 /** The parameters that the user of the example `platform` creates. */
 export const PLATFORM_SECRETS = [

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { TerraformStack } from "cdktf";
 import { EmbeddedAws } from "../../../scripts/embedded-aws/embedded-aws";
 import { AppliedResource } from "../../support/plan/plan";
-import { Terraform } from "../../support/terraform";
+import { Terraform } from "../../support/terraform/terraform";
 
 /** Applies a stack, sees that a second plan changes nothing, and gives the resources that there are then. */
 export async function appliedResources(stack: TerraformStack, aws: EmbeddedAws): Promise<AppliedResource[]> {

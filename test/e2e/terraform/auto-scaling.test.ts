@@ -18,10 +18,10 @@ import {
   ZooKeeperEnsemble,
 } from "../../../lib";
 import { deniedCalls } from "../../iam/deploy-policy";
-import { installAwsCli } from "../../support/aws-cli";
+import { installAwsCli } from "../../support/aws/aws-cli";
 import { newStack } from "../../support/cluster";
 import { callEc2, describeWithAws } from "../../support/embedded-aws";
-import { Terraform } from "../../support/terraform";
+import { Terraform } from "../../support/terraform/terraform";
 import { output } from "../../support/tools";
 
 interface Group {

@@ -3,9 +3,9 @@ import { Duration, MachineImage, ZooKeeperEnsemble, ZooKeeperEnsembleProps } fro
 import { terraformEnvironment } from "../../../scripts/embedded-aws/terraform-environment";
 import { newNetwork } from "../../support/cluster";
 import { callEc2, describeWithAws } from "../../support/embedded-aws";
-import { Project } from "../../support/project";
-import { Terraform } from "../../support/terraform";
-import { providerFolder } from "../../support/terraform-providers";
+import { Project } from "../../support/projects/project";
+import { Terraform } from "../../support/terraform/terraform";
+import { providerFolder } from "../../support/terraform/terraform-providers";
 
 describeWithAws("a running ensemble", (aws) => {
   let project: Project;

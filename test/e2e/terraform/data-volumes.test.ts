@@ -5,9 +5,9 @@ import { join } from "path";
 import { Construct } from "constructs";
 import { MachineAccess, MesosMasters, NodeGroup, NodePool, ZooKeeperEnsemble } from "../../../lib";
 import { newNetwork, newStack, Synthesized } from "../../support/cluster";
-import { accepting } from "../../support/consent";
 import { describeWithAws } from "../../support/embedded-aws";
-import { Terraform } from "../../support/terraform";
+import { accepting } from "../../support/steps/consent";
+import { Terraform } from "../../support/terraform/terraform";
 
 type Resource = Record<string, unknown>;
 

@@ -19,7 +19,7 @@ import { DESCRIPTION_KEY } from "../../../lib/contracts/stack/description-key";
 import { SynthesizedMachine } from "../../../lib/testing";
 import { newNetwork, newStack, Synthesized } from "../../support/cluster";
 import { describeWithAws } from "../../support/embedded-aws";
-import { Terraform } from "../../support/terraform";
+import { Terraform } from "../../support/terraform/terraform";
 import { temporaryFolder } from "../../support/tools";
 
 const TEXT = '<hostname>logs.example.com</hostname> "${a}" %{b} \\ é $';

@@ -17,12 +17,12 @@ import { APT, HOST, KEY_URL } from "../../cli/vendor-stack";
 import { deb, publishApt } from "../../fakes/vendors/repositories";
 import { EXPIRED_ON, VendorKey } from "../../fakes/vendors/vendor-key";
 import { VendorServers } from "../../fakes/vendors/vendor-servers";
-import { newCertificate } from "../../support/certificate";
 import { newNetwork } from "../../support/cluster";
-import { turnOnEarlyCheck } from "../../support/early-check";
 import { describeWithAws } from "../../support/embedded-aws";
-import { Project } from "../../support/project";
-import { ResourceChange, Terraform } from "../../support/terraform";
+import { newCertificate } from "../../support/keys/certificate";
+import { Project } from "../../support/projects/project";
+import { turnOnEarlyCheck } from "../../support/terraform/early-check";
+import { ResourceChange, Terraform } from "../../support/terraform/terraform";
 
 const BILLED = /^aws_(instance|ebs_volume|eip|nat_gateway|vpc_endpoint)$/;
 const QUOTA = ["service-quotas", "request-service-quota-increase", "--service-code", "ec2", "--quota-code", "L-1216C47A"];

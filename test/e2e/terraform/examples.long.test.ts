@@ -11,7 +11,7 @@ import { checkov } from "../../support/outside/checkov";
 import { Document, managedPoliciesOf, policiesOf, unknownPoliciesOf, wildcards } from "../../support/outside/iam";
 import { EXAMPLES } from "../../support/scenarios/examples";
 import { ClosedAndOpen } from "../../support/stacks/closed-and-open";
-import { providerFolder } from "../../support/terraform-providers";
+import { providerFolder } from "../../support/terraform/terraform-providers";
 import { AppliedExample, ExampleProps, MadeMachine, PLATFORM_SECRETS } from "./applied-example";
 
 /** Begins the value of each secret. */

@@ -5,7 +5,7 @@ import { MesosAgentPool, MesosAgentPoolProps, MesosMasters, NodeGroup, Size, Zoo
 import { MAX_SMALL_POOL } from "../../../lib/nodes/large-pools";
 import { newNetwork, newStack, Synthesized } from "../../support/cluster";
 import { describeWithAws } from "../../support/embedded-aws";
-import { Terraform } from "../../support/terraform";
+import { Terraform } from "../../support/terraform/terraform";
 
 const AGENT = "agents-0002";
 

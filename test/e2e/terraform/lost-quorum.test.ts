@@ -3,9 +3,9 @@ import { ZooKeeperEnsemble } from "../../../lib";
 import { terraformEnvironment } from "../../../scripts/embedded-aws/terraform-environment";
 import { newNetwork } from "../../support/cluster";
 import { callEc2, describeWithAws } from "../../support/embedded-aws";
-import { Project } from "../../support/project";
-import { Terraform } from "../../support/terraform";
-import { providerFolder } from "../../support/terraform-providers";
+import { Project } from "../../support/projects/project";
+import { Terraform } from "../../support/terraform/terraform";
+import { providerFolder } from "../../support/terraform/terraform-providers";
 
 describeWithAws("an ensemble that has lost two of three volumes", (aws) => {
   let project: Project;

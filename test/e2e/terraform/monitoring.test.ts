@@ -11,10 +11,10 @@ import {
 } from "../../../lib";
 import { deniedCalls } from "../../iam/deploy-policy";
 import { prometheus } from "../../monitoring/monitored";
-import { installAwsCli } from "../../support/aws-cli";
+import { installAwsCli } from "../../support/aws/aws-cli";
 import { newStack } from "../../support/cluster";
 import { callEc2, describeWithAws } from "../../support/embedded-aws";
-import { Terraform } from "../../support/terraform";
+import { Terraform } from "../../support/terraform/terraform";
 import { output, temporaryFolder } from "../../support/tools";
 
 const SUBNET = { cidrBlock: "10.20.0.0/23", availabilityZone: "eu-west-1a" };

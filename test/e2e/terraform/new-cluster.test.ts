@@ -1,6 +1,6 @@
 import { newCluster, warningIds } from "../../cluster/clusters";
 import { describeWithAws } from "../../support/embedded-aws";
-import { Terraform } from "../../support/terraform";
+import { Terraform } from "../../support/terraform/terraform";
 import { temporaryFolder } from "../../support/tools";
 
 describeWithAws("a new cluster", (aws) => {

@@ -7,10 +7,10 @@ import { withoutMachines } from "../../../scripts/embedded-aws/embedded-aws";
 import { terraformEnvironment } from "../../../scripts/embedded-aws/terraform-environment";
 import { Synthesized } from "../../support/cluster";
 import { describeWithAws } from "../../support/embedded-aws";
+import { savedDirectory } from "../../support/inputs/user-files";
 import { EXAMPLES } from "../../support/scenarios/examples";
-import { LOCK_FILE, providerFolder, removeChecksums } from "../../support/terraform-providers";
+import { LOCK_FILE, providerFolder, removeChecksums } from "../../support/terraform/terraform-providers";
 import { missingTools } from "../../support/tools";
-import { savedDirectory } from "../../support/user-files";
 
 describeWithAws("OpenTofu", (aws) => {
   test("validates all services, and applies the small cluster", async () => {

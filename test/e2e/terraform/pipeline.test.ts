@@ -14,8 +14,8 @@ import { commandsOf, NEW_REPOSITORY, runInApp, STATE_BUCKET, STATE_KEY } from ".
 import { newNetwork, newStack, Synthesized } from "../../support/cluster";
 import { describeWithAws } from "../../support/embedded-aws";
 import { read } from "../../support/manual";
-import { Project } from "../../support/project";
-import { Terraform } from "../../support/terraform";
+import { Project } from "../../support/projects/project";
+import { Terraform } from "../../support/terraform/terraform";
 
 type Blocks = Record<string, Record<string, Record<string, unknown>>>;
 

@@ -7,9 +7,9 @@ import { PROVIDER_5, withProvider5 } from "../../../scripts/embedded-aws/provide
 import { providerOf } from "../../../scripts/embedded-aws/providers";
 import { deniedCalls } from "../../iam/deploy-policy";
 import { describeWithAws } from "../../support/embedded-aws";
+import { savedDirectory } from "../../support/inputs/user-files";
 import { COMPOSED } from "../../support/scenarios/composed";
-import { Terraform } from "../../support/terraform";
-import { savedDirectory } from "../../support/user-files";
+import { Terraform } from "../../support/terraform/terraform";
 import { synthesized } from "./applied-example";
 
 const PROGRAM = `const { App } = require("cdktf");

@@ -4,11 +4,11 @@ import { App, Fn, LocalBackend, TerraformLocal, TerraformResource, TerraformStac
 import { PlanJson } from "../../../cli/cluster/plan";
 import { terraformProgram, UNATTENDED } from "../../../scripts/embedded-aws/terraform";
 import { describeWithAws, describeWithTerraform } from "../../support/embedded-aws";
-import { Ended, Project } from "../../support/project";
+import { Ended, Project } from "../../support/projects/project";
 import { platformJson } from "../../support/review/platform";
 import { expectedSummary, recordPlans, SUMMARIES, summaryOf } from "../../support/review/recorded-plans";
 import { FIRST, Scenario, SCENARIOS } from "../../support/review/scenarios";
-import { Terraform } from "../../support/terraform";
+import { Terraform } from "../../support/terraform/terraform";
 import { output } from "../../support/tools";
 
 const UPDATE = process.env.UPDATE_GOLDEN === "1";

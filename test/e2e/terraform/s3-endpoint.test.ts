@@ -6,7 +6,7 @@ import { TerraformResource } from "cdktf";
 import { ClusterNetwork } from "../../../lib";
 import { newStack } from "../../support/cluster";
 import { describeWithAws } from "../../support/embedded-aws";
-import { Terraform } from "../../support/terraform";
+import { Terraform } from "../../support/terraform/terraform";
 
 describeWithAws("the endpoint for S3", (aws) => {
   const folder = mkdtempSync(join(tmpdir(), "s3-endpoint-"));

@@ -8,7 +8,7 @@ import { wrongDecisions } from "../../iam/evaluator";
 import { newStack } from "../../support/cluster";
 import { describeWithAws } from "../../support/embedded-aws";
 import { read } from "../../support/manual";
-import { Terraform } from "../../support/terraform";
+import { Terraform } from "../../support/terraform/terraform";
 
 describeWithAws("a log group of tasks", (aws) => {
   const folder = mkdtempSync(join(tmpdir(), "task-logs-"));

@@ -11,9 +11,9 @@ import { FakeMarathon } from "../../fakes/marathon/fake-marathon";
 import { FakeMetronome } from "../../fakes/metronome/fake-metronome";
 import { newStack } from "../../support/cluster";
 import { describeWithAws, putParameter } from "../../support/embedded-aws";
-import { documentOf } from "../../support/team-machine";
-import { Terraform } from "../../support/terraform";
-import { savedDirectory } from "../../support/user-files";
+import { savedDirectory } from "../../support/inputs/user-files";
+import { documentOf } from "../../support/stacks/team-machine";
+import { Terraform } from "../../support/terraform/terraform";
 
 const PUBLISHED: PublishedTeam = {
   format: 1,

@@ -6,9 +6,9 @@ import { DEPLOY_POLICY, permissionsOf } from "../../iam/deploy-policy";
 import { ACCOUNT, Call, wrongDecisions } from "../../iam/evaluator";
 import { newStack } from "../../support/cluster";
 import { describeWithAws } from "../../support/embedded-aws";
+import { savedDirectory } from "../../support/inputs/user-files";
 import { read } from "../../support/manual";
 import { clusterForRoles } from "../../support/stacks/task-roles";
-import { savedDirectory } from "../../support/user-files";
 import { AppliedExample, synthesized } from "./applied-example";
 
 function platform(parameterPaths: string[]) {

@@ -5,12 +5,12 @@ import { PROJECT } from "../../../scripts/embedded-aws/folders";
 import { mirrorWith, Provider, providerOf } from "../../../scripts/embedded-aws/providers";
 import { missingFor } from "../../../scripts/embedded-aws/setup-error";
 import { deniedCalls } from "../../iam/deploy-policy";
-import { built } from "../../support/build";
 import { describeWithAws, putParameter } from "../../support/embedded-aws";
-import { run } from "../../support/installed-package";
-import { Terraform } from "../../support/terraform";
-import { platformWithTerrain } from "../../support/terrain-app";
-import { savedDirectory } from "../../support/user-files";
+import { savedDirectory } from "../../support/inputs/user-files";
+import { built } from "../../support/package/build";
+import { run } from "../../support/package/installed-package";
+import { platformWithTerrain } from "../../support/projects/terrain-app";
+import { Terraform } from "../../support/terraform/terraform";
 import { printFigure } from "../machines/figures";
 import { PLATFORM_SECRETS } from "./applied-example";
 

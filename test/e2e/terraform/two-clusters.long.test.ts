@@ -5,11 +5,11 @@ import { TerraformStack, Testing } from "cdktf";
 import * as example from "../../../examples/two-clusters/stack";
 import { withoutMachines } from "../../../scripts/embedded-aws/embedded-aws";
 import { deniedCalls } from "../../iam/deploy-policy";
-import { installAwsCli } from "../../support/aws-cli";
+import { installAwsCli } from "../../support/aws/aws-cli";
 import { Synthesized, warnings } from "../../support/cluster";
 import { callEc2, describeWithAws } from "../../support/embedded-aws";
 import { twoClusters } from "../../support/stacks/shared-subnets";
-import { Terraform } from "../../support/terraform";
+import { Terraform } from "../../support/terraform/terraform";
 import { output } from "../../support/tools";
 
 type Name = "staging" | "production";

@@ -2,10 +2,10 @@ import { mkdtempSync, rmSync } from "fs";
 import { tmpdir } from "os";
 import { join } from "path";
 import { NodeGroup, ZooKeeperEnsemble } from "../../../lib";
+import { inRegion, withAspects } from "../../support/aws/two-regions";
 import { newStack } from "../../support/cluster";
 import { describeWithAws } from "../../support/embedded-aws";
-import { Terraform } from "../../support/terraform";
-import { inRegion, withAspects } from "../../support/two-regions";
+import { Terraform } from "../../support/terraform/terraform";
 
 const REGIONS = ["eu-central-1", "us-east-1"];
 

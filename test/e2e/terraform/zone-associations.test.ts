@@ -5,9 +5,9 @@ import { Route53ZoneAssociation } from "@cdktf/provider-aws/lib/route53-zone-ass
 import { Vpc } from "@cdktf/provider-aws/lib/vpc";
 import { ClusterNetwork } from "../../../lib";
 import { newStack, Synthesized } from "../../support/cluster";
-import { accepting } from "../../support/consent";
 import { describeWithAws } from "../../support/embedded-aws";
-import { Terraform } from "../../support/terraform";
+import { accepting } from "../../support/steps/consent";
+import { Terraform } from "../../support/terraform/terraform";
 
 /** The VPCs and zones of a new and an imported network with associations, and of a network without any. */
 function zonesIn(place: "first" | "second", { isOld = false } = {}): object {

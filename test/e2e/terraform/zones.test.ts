@@ -14,7 +14,7 @@ import { isOfRecord } from "../../../lib/contracts/stack/record-name";
 import { Stages, STAGES_CONTEXT } from "../../../lib/contracts/voters/stages";
 import { newNetwork, newStack, Synthesized } from "../../support/cluster";
 import { describeWithAws } from "../../support/embedded-aws";
-import { Terraform } from "../../support/terraform";
+import { Terraform } from "../../support/terraform/terraform";
 import { temporaryFolder } from "../../support/tools";
 
 interface Layout {

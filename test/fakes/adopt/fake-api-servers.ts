@@ -3,7 +3,7 @@ import * as http from "http";
 import * as https from "https";
 import { AddressInfo, createServer, Server } from "net";
 import { text } from "stream/consumers";
-import { Certificate } from "../../support/certificate";
+import { Certificate } from "../../support/keys/certificate";
 
 /** A document, a status, or a function from the user of the login to either. */
 type Answer = unknown;

@@ -3,7 +3,7 @@ import { basename, dirname, join, relative } from "path";
 import { flagTables, MachineReport, parseMachineReport } from "../../../cli/commands/adopt/reading/machine-report";
 import { tryProcess } from "../../../cli/subprocess/subprocess";
 import { pythonProgram } from "../../../lib/bundler/program";
-import { ASCII_LOCALE, pythonPath } from "../../support/pythons";
+import { ASCII_LOCALE, pythonPath } from "../../support/programs/pythons";
 
 export interface FakeProcess {
   readonly commandLine: readonly string[];

@@ -22,7 +22,7 @@ import {
 } from "../../../lib";
 import { shellQuote } from "../../../lib/machine/files/formats";
 import { KEEP_VALUE } from "../../../lib/workloads/kept-values";
-import { emptyStack, newHosts } from "../../support/hosts";
+import { emptyStack, newHosts } from "../../support/stacks/hosts";
 import { Run, Sandbox } from "../sandbox";
 
 export const PASSWORD = "hunter-2";

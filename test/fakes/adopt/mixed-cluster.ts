@@ -1,6 +1,6 @@
 import { utimesSync } from "fs";
 import { join } from "path";
-import { newCertificate } from "../../support/certificate";
+import { newCertificate } from "../../support/keys/certificate";
 import { FakeApiServers } from "./fake-api-servers";
 import { FakeHost } from "./fake-host";
 

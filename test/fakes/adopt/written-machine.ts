@@ -4,8 +4,8 @@ import { dirname, join } from "path";
 import { DaemonKind } from "../../../cli/commands/adopt/inventory";
 import { SynthesizedMachine } from "../../../lib";
 import { PROGRAMS } from "../../../lib/bundler/program";
-import { pythonPath } from "../../support/pythons";
-import { settingsOf } from "../../support/unit-file";
+import { settingsOf } from "../../support/formats/unit-file";
+import { pythonPath } from "../../support/programs/pythons";
 
 const WRITE_SECRETS = `
 import json, os, sys

@@ -1,7 +1,7 @@
 import { existsSync } from "fs";
 import { join } from "path";
 import { SynthesizedMachine } from "../../../lib/testing";
-import { pythonPath } from "../../support/pythons";
+import { pythonPath } from "../../support/programs/pythons";
 import { missingTools, output } from "../../support/tools";
 
 /** A container that joins one network. `ports` has the format of a task's `port_mappings`. */

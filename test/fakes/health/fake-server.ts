@@ -1,7 +1,7 @@
 import { createServer as createHttp, IncomingMessage, RequestListener } from "http";
 import { createServer as createHttps } from "https";
 import { AddressInfo, createServer, Server, Socket } from "net";
-import { Certificate } from "../../support/certificate";
+import { Certificate } from "../../support/keys/certificate";
 
 /** A port for servers that must share one. It differs between processes, because a suite may run several times at once. */
 export const PORT = 20_000 + (process.pid % 12_000);

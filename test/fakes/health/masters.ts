@@ -1,5 +1,5 @@
 import { RequestListener } from "http";
-import { Certificate } from "../../support/certificate";
+import { Certificate } from "../../support/keys/certificate";
 import { FakeServer } from "./fake-server";
 
 /** The responses of a fake master. */

@@ -1,5 +1,5 @@
 import { join } from "path";
-import { pythonPath } from "../../support/pythons";
+import { pythonPath } from "../../support/programs/pythons";
 import { inFolder, output } from "../../support/tools";
 
 /** The machine and AWS, as the program sees them. */

@@ -1,4 +1,4 @@
-import { Reply } from "../../support/tolerant-json";
+import { Reply } from "../../support/formats/tolerant-json";
 
 /** The phases of an election. Each lasts for a number of requests, so that no test depends on time. */
 export interface Election {

@@ -8,7 +8,7 @@ import { certificateFile } from "../../../lib/frameworks/java-keystore";
 import { httpHealthCheck } from "../../../lib/machine/health-check";
 import { MachineFacts } from "../../../lib/machine/placeholders";
 import { HTTP_CREDENTIALS } from "../../../lib/marathon/marathon-model";
-import { newCertificate } from "../../support/certificate";
+import { newCertificate } from "../../support/keys/certificate";
 
 const APPS = [{ id: "/web", container: { volumes: [{ hostPath: "/srv" }] } }, { id: "/plain" }];
 

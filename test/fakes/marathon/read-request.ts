@@ -1,6 +1,6 @@
 import { posix } from "node:path";
 import gte from "semver/functions/gte";
-import { schemaErrors, tolerant } from "../../support/tolerant-json";
+import { schemaErrors, tolerant } from "../../support/formats/tolerant-json";
 import { App, MarathonSettings, Rule } from "./app-definition";
 import { brokenRules, idRules, isIn } from "./app-rules";
 import { appSchema } from "./app-schema";

@@ -16,7 +16,7 @@ import { App } from "../../../cli/voters/app";
 import { pythonProgram } from "../../../lib/bundler/program";
 import { Stages } from "../../../lib/contracts/voters/stages";
 import { MesosMasterHealth, ZooKeeperHealth } from "../../../lib/machine/health-check";
-import { canSplit, Quorum } from "../../support/quorums";
+import { canSplit, Quorum } from "../../support/steps/quorums";
 
 export type Check = ZooKeeperHealth | MesosMasterHealth;
 

@@ -1,7 +1,7 @@
 import { createServer, IncomingMessage, Server, ServerResponse } from "http";
 import { AddressInfo } from "net";
 import gte from "semver/functions/gte";
-import { refusal, Reply, schemaErrors } from "../../support/tolerant-json";
+import { refusal, Reply, schemaErrors } from "../../support/formats/tolerant-json";
 import { brokenJobRules, brokenScheduleRules } from "./job-rules";
 import { jobSchema, scheduleSchema } from "./job-schema";
 

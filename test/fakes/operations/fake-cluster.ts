@@ -6,7 +6,7 @@ import type { Status } from "../../../cli/commands/status/status";
 import type { MachineReport } from "../../../cli/health/reports";
 import type { ManifestLocal, NodesManifest } from "../../../lib/contracts/manifests/nodes";
 import { agentsProgram } from "../../../lib/contracts/programs/masters-programs";
-import { Ended, Project } from "../../support/project";
+import { Ended, Project } from "../../support/projects/project";
 import { FakeProgram, installFake, Invocation } from "../fake-programs";
 import { FakeGroup } from "./fake-group";
 import { FakeMachine } from "./fake-machine";

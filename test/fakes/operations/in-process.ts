@@ -20,7 +20,7 @@ import { restoreCommand } from "../../../cli/commands/restore/command";
 import { rotateCommand } from "../../../cli/commands/rotate/command";
 import { statusCommand } from "../../../cli/commands/status/command";
 import { DEFAULT_OUTPUT } from "../../../cli/stacks/stacks";
-import { Ended } from "../../support/project";
+import { Ended } from "../../support/projects/project";
 import { FakeProgram, Invocation } from "../fake-programs";
 
 /** The library runs outside of jest's sandbox, which has its own `process` and `Date`. */

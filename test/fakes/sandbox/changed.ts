@@ -3,7 +3,7 @@ import { renderScript } from "../../../lib/in-place-update/render-script";
 import { MachineFragment } from "../../../lib/machine/machine-fragment";
 import { OperatingSystem } from "../../../lib/machine/operating-system";
 import { Secret } from "../../../lib/machine/secrets/secret";
-import { machineOf } from "../../support/one-machine";
+import { machineOf } from "../../support/stacks/one-machine";
 import { inFolder } from "../../support/tools";
 import { Run, Sandbox } from ".";
 

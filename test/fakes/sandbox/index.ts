@@ -3,7 +3,7 @@ import { mkdirSync, readdirSync, readFileSync, writeFileSync } from "fs";
 import { dirname, join } from "path";
 import { VENDORS } from "../../../lib/machine/software/vendors";
 import { FileTree } from "../../support/machine/file-tree";
-import { pythonPath } from "../../support/pythons";
+import { pythonPath } from "../../support/programs/pythons";
 import { HANGS, missingTools } from "../../support/tools";
 
 export interface Run {

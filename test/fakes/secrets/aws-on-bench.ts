@@ -1,6 +1,6 @@
 import { mkdirSync, writeFileSync } from "fs";
 import { dirname, join } from "path";
-import { Certificate } from "../../support/certificate";
+import { Certificate } from "../../support/keys/certificate";
 import { Bench } from "../../support/machine";
 import { INTERNET, LINK_LOCAL } from "../../support/machine/internet";
 import { output } from "../../support/tools";

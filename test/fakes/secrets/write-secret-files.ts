@@ -4,7 +4,7 @@ import { join } from "path";
 import { SecretFile } from "../../../lib/machine/machine-fragment";
 import { OperatingSystem } from "../../../lib/machine/operating-system";
 import { renderSecrets } from "../../../lib/machine/secrets/secret-files";
-import { pythonPath } from "../../support/pythons";
+import { pythonPath } from "../../support/programs/pythons";
 import { HANGS } from "../../support/tools";
 
 export interface WriteResult {

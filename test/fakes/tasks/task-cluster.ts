@@ -8,10 +8,10 @@ import { dirname, join } from "path";
 import { promisify } from "util";
 import { TerraformStack } from "cdktf";
 import type { MesosMasterHealth } from "../../../lib/machine/health-check";
-import { newCertificate } from "../../support/certificate";
 import { eventually } from "../../support/eventually";
-import { Ended } from "../../support/project";
-import { pythonPath } from "../../support/pythons";
+import { newCertificate } from "../../support/keys/certificate";
+import { pythonPath } from "../../support/programs/pythons";
+import { Ended } from "../../support/projects/project";
 import { FakeCluster } from "../operations/fake-cluster";
 import { DOMAIN, FakeServices, LOGINS, POOL_DOMAIN } from "./fake-services";
 

@@ -5,7 +5,7 @@ import { createServer, IncomingMessage, ServerResponse } from "http";
 import { createServer as createTlsServer } from "https";
 import { AddressInfo, Server, Socket } from "net";
 import { join } from "path";
-import { Certificate } from "../../support/certificate";
+import { Certificate } from "../../support/keys/certificate";
 
 /** Web servers with files in memory. Programs reach them through a proxy that forwards nothing, so no request leaves this computer. */
 export class VendorServers {

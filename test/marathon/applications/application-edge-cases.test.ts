@@ -13,7 +13,7 @@ import { ref, Token } from "../../../lib/core/terraform";
 import { ADDRESS, checkApplicationMaps, resolveApplication } from "../../../lib/marathon/applications/application-model";
 import { checkGroupMaps, resolveGroup } from "../../../lib/marathon/applications/group-model";
 import { checkValue } from "../../../lib/settings/check-value";
-import { casesOf, testValues } from "../../support/edge-cases";
+import { casesOf, testValues } from "../../support/inputs/edge-cases";
 
 const LATEST = "1.11.24";
 const REFERENCE = Token.asString(ref("var.name"));

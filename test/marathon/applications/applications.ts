@@ -1,7 +1,7 @@
 import { MachineAccess, MarathonApplication, MarathonApplicationProps, Secret } from "../../../lib";
 import { CATALOGUE } from "../../../lib/marathon/applications/application-catalogue";
 import { resolveApplication } from "../../../lib/marathon/applications/application-model";
-import { Ran, removalsOf, runScript, scriptOf } from "../../support/run-step";
+import { Ran, removalsOf, runScript, scriptOf } from "../../support/steps/run-step";
 import { archive, withMarathon } from "../marathons";
 
 /** Properties of an application without its Marathon service. */

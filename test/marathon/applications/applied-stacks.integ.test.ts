@@ -18,7 +18,7 @@ import { terraformProgram } from "../../../scripts/embedded-aws/terraform";
 import { terraformEnvironment } from "../../../scripts/embedded-aws/terraform-environment";
 import { FAKE_SYSTEMS_MANAGER } from "../../fakes/fake-systems-manager";
 import { FakeMarathon } from "../../fakes/marathon/fake-marathon";
-import { pythonPath } from "../../support/pythons";
+import { pythonPath } from "../../support/programs/pythons";
 import { withMarathon } from "../marathons";
 import { ENDPOINT, WITH_VOLUMES } from "./applications";
 import { importMarathon, StackJson, synthesize } from "./stacks";

@@ -12,7 +12,7 @@ import { FAKE_SYSTEMS_MANAGER } from "../../fakes/fake-systems-manager";
 import { FakeMarathon } from "../../fakes/marathon/fake-marathon";
 import { FakeAws } from "../../fakes/secrets/fake-aws";
 import { Synthesized } from "../../support/cluster";
-import { pythonPath } from "../../support/pythons";
+import { pythonPath } from "../../support/programs/pythons";
 import { withMarathon } from "../marathons";
 import { ENDPOINT, Options, WEB } from "./applications";
 import { GroupOptions, largeGroup } from "./groups";

@@ -4,8 +4,8 @@ import { DefinitionCatalogue, DefinitionField } from "../../../lib/workloads/def
 import { FAKE_CLOCK } from "../../fakes/fake-clock";
 import { FakeMarathon } from "../../fakes/marathon/fake-marathon";
 import { Definition } from "../../fakes/marathon/normalized-app";
-import { PYTHONS } from "../../support/pythons";
-import { runEach } from "../../support/run-each";
+import { PYTHONS } from "../../support/programs/pythons";
+import { runEach } from "../../support/programs/run-each";
 
 let marathon: FakeMarathon;
 let endpoints: string[];

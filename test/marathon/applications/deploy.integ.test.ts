@@ -1,8 +1,8 @@
 import { Duration, MarathonHealthCheckProtocol, Secret } from "../../../lib";
 import { resolveApplication } from "../../../lib/marathon/applications/application-model";
 import { FakeMarathon } from "../../fakes/marathon/fake-marathon";
-import { pythonNamed, PYTHONS } from "../../support/pythons";
-import { runScripts } from "../../support/run-step";
+import { pythonNamed, PYTHONS } from "../../support/programs/pythons";
+import { runScripts } from "../../support/steps/run-step";
 import { deployTo, ENDPOINT, FEATURES, Options, stepFor, stepOf, WEB } from "./applications";
 import { LINES, wholeInBridge, wholeInNetwork, wholeOnHost } from "./whole-application";
 

@@ -1,9 +1,9 @@
 import { DockerEngine, Duration, MarathonApplication, MarathonConstraint, MarathonGroup } from "../../../lib";
 import { FakeMarathon } from "../../fakes/marathon/fake-marathon";
 import { Synthesized } from "../../support/cluster";
-import { printed } from "../../support/descriptions";
-import { PYTHONS, pythonNamed } from "../../support/pythons";
-import { removalsOf } from "../../support/run-step";
+import { PYTHONS, pythonNamed } from "../../support/programs/pythons";
+import { printed } from "../../support/steps/descriptions";
+import { removalsOf } from "../../support/steps/run-step";
 import { application } from "./applications";
 import { deployGroup, group, GroupOptions, removeGroup, SHOP } from "./groups";
 

@@ -1,6 +1,6 @@
 import { randomBytes } from "crypto";
 import { MarathonGroup, MarathonGroupProps, MarathonHealthCheckProtocol } from "../../../lib";
-import { Ran, removalsOf, runScript, scriptOf } from "../../support/run-step";
+import { Ran, removalsOf, runScript, scriptOf } from "../../support/steps/run-step";
 import { ENDPOINT, marathonWithAccess } from "./applications";
 
 /** Properties of a group without its Marathon service. */

@@ -2,8 +2,8 @@ import { pythonProgram } from "../../../lib/bundler/program";
 import { FAKE_CLOCK } from "../../fakes/fake-clock";
 import { FakeMarathon } from "../../fakes/marathon/fake-marathon";
 import { Progress } from "../../fakes/marathon/progress";
-import { PYTHONS } from "../../support/pythons";
-import { runEach } from "../../support/run-each";
+import { PYTHONS } from "../../support/programs/pythons";
+import { runEach } from "../../support/programs/run-each";
 
 const POLL_SECONDS = 2;
 const CHECKED = { healthChecks: [{ protocol: "MESOS_HTTP", path: "/up", portIndex: 0 }] };

@@ -12,8 +12,8 @@ import {
   Size,
 } from "../../../lib";
 import { newStack, Synthesized } from "../../support/cluster";
-import { printed } from "../../support/descriptions";
-import { removalsOf } from "../../support/run-step";
+import { printed } from "../../support/steps/descriptions";
+import { removalsOf } from "../../support/steps/run-step";
 import { archive, withMarathon } from "../marathons";
 import { application, inputOf, marathonWithAccess, Options, WEB } from "./applications";
 

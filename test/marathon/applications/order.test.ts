@@ -4,8 +4,8 @@ import { Platform } from "../../../examples/platform/stack";
 import { MachineAccess, MarathonApplication, MarathonGroup, MarathonPod, MesosRoleWeight, MetronomeJob } from "../../../lib";
 import { metronomeWithAccess as withMetronome } from "../../metronome/jobs/jobs";
 import { Synthesized } from "../../support/cluster";
-import { cycleIn, dependenciesOf } from "../../support/cycles";
-import { savedFile } from "../../support/user-files";
+import { savedFile } from "../../support/inputs/user-files";
+import { cycleIn, dependenciesOf } from "../../support/terraform/cycles";
 import { application, marathonWithAccess, WEB } from "./applications";
 
 const STEP = "App/Deployment/values/Resource";

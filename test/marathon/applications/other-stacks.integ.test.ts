@@ -17,9 +17,9 @@ import {
 } from "../../../lib";
 import { ENDPOINT as METRONOME, metronomeWithAccess as withMetronome } from "../../metronome/jobs/jobs";
 import { Synthesized, warnings } from "../../support/cluster";
-import { removalsOf, runScript, scriptOf, withPlainReferences } from "../../support/run-step";
-import { appliedOutputs } from "../../support/terraform-outputs";
-import { savedFile } from "../../support/user-files";
+import { savedFile } from "../../support/inputs/user-files";
+import { removalsOf, runScript, scriptOf, withPlainReferences } from "../../support/steps/run-step";
+import { appliedOutputs } from "../../support/terraform/terraform-outputs";
 import { deployed } from "../files/loading";
 import { withMarathon } from "../marathons";
 import { marathonWithAccess, WEB } from "./applications";

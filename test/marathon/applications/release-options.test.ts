@@ -1,8 +1,8 @@
 import { TerraformOutput, TerraformVariable, Testing } from "cdktf";
 import { ComponentOutputs, MarathonApplication, MarathonGroup, MarathonPod, TraefikDiscovery } from "../../../lib";
 import { Synthesized } from "../../support/cluster";
-import { scriptOf, scriptParts } from "../../support/run-step";
-import { savedFile } from "../../support/user-files";
+import { savedFile } from "../../support/inputs/user-files";
+import { scriptOf, scriptParts } from "../../support/steps/run-step";
 import { application, marathonWithAccess, WEB } from "./applications";
 
 test("rollback and autoscaled reach the step of each kind, and only autoscaled runs it again", () => {

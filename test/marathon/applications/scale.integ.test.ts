@@ -5,8 +5,8 @@ import { MachineAccess, MarathonApplication, MarathonGroup } from "../../../lib"
 import { SHARED_TEXT } from "../../../lib/terraform/template-text";
 import { FakeMarathon } from "../../fakes/marathon/fake-marathon";
 import { newStack, Synthesized } from "../../support/cluster";
-import { evaluate } from "../../support/evaluate";
-import { removalsOf, runScript, scriptParts } from "../../support/run-step";
+import { removalsOf, runScript, scriptParts } from "../../support/steps/run-step";
+import { evaluate } from "../../support/terraform/evaluate";
 import { withMarathon } from "../marathons";
 import { ENDPOINT, WEB } from "./applications";
 import { largeGroup } from "./groups";

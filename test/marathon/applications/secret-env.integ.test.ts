@@ -12,8 +12,8 @@ import { FakeMetronome } from "../../fakes/metronome/fake-metronome";
 import { FakeAws, Role } from "../../fakes/secrets/fake-aws";
 import { ENDPOINT as METRONOME, job } from "../../metronome/jobs/jobs";
 import { Synthesized } from "../../support/cluster";
-import { pythonPath, PYTHONS } from "../../support/pythons";
-import { runScript, scriptOf } from "../../support/run-step";
+import { pythonPath, PYTHONS } from "../../support/programs/pythons";
+import { runScript, scriptOf } from "../../support/steps/run-step";
 import { application, ENDPOINT, marathonWithAccess, Options, WEB } from "./applications";
 
 const VALUE = "Xq7\"'$(id)`\\n%{a}${b}\n\tKz9-\u00fc\u20ac\u{1f511}-Jw3\n";

@@ -21,8 +21,8 @@ import { TOKEN } from "../../../lib/core/tokens";
 import { describeMarathonApi } from "../../../lib/marathon/marathon-api";
 import { job } from "../../metronome/jobs/jobs";
 import { newNetwork, newStack, Synthesized, warnings } from "../../support/cluster";
-import { scriptOf } from "../../support/run-step";
-import { steps } from "../../support/steps";
+import { scriptOf } from "../../support/steps/run-step";
+import { steps } from "../../support/steps/steps";
 import { archive, LIBRARY, SHA256 } from "../marathons";
 import { application, marathonWithAccess, Options, WEB } from "./applications";
 

@@ -4,8 +4,8 @@ import { tmpdir } from "os";
 import { join } from "path";
 import { Duration, MarathonHealthCheckProtocol, Secret } from "../../../lib";
 import { FakeMarathon } from "../../fakes/marathon/fake-marathon";
-import { Certificate, certificateOfAuthority, newCertificate } from "../../support/certificate";
-import { PYTHONS, pythonNamed } from "../../support/pythons";
+import { Certificate, certificateOfAuthority, newCertificate } from "../../support/keys/certificate";
+import { PYTHONS, pythonNamed } from "../../support/programs/pythons";
 import { deployTo, Options, removeFrom, WEB } from "./applications";
 
 let marathon: FakeMarathon;

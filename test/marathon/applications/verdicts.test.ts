@@ -1,6 +1,6 @@
 import { MarathonSettings } from "../../fakes/marathon/app-definition";
 import { FakeMarathon } from "../../fakes/marathon/fake-marathon";
-import { readVerdicts, RecordedRequest } from "../../support/verdicts";
+import { readVerdicts, RecordedRequest } from "../../support/services/verdicts";
 
 describe("the fake Marathon", () => {
   test("returns the status of the real Marathon for every recorded request", () => {

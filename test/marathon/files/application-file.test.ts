@@ -1,6 +1,6 @@
 import { MarathonApplication, MarathonGroup } from "../../../lib";
 import { Synthesized, warnings } from "../../support/cluster";
-import { savedFile } from "../../support/user-files";
+import { savedFile } from "../../support/inputs/user-files";
 import { deployed, load } from "./loading";
 
 const APP = { id: "web", cmd: "run" };

@@ -1,7 +1,7 @@
 import { MarathonApplication, MarathonGroup, MesosAgentPool, MetronomeJob } from "../../../lib";
 import { metronomeWithAccess } from "../../metronome/jobs/jobs";
 import { Synthesized } from "../../support/cluster";
-import { savedFile } from "../../support/user-files";
+import { savedFile } from "../../support/inputs/user-files";
 import { withMarathon } from "../marathons";
 import { load } from "./loading";
 

@@ -3,8 +3,8 @@ import { MarathonApplication, Secret } from "../../../lib";
 import { TerraformStack } from "../../../lib/core/terraform";
 import { MarathonFileOptions } from "../../../lib/marathon/applications/marathon-deployment";
 import { FileJson } from "../../../lib/workloads/definition-file";
-import { scriptOf } from "../../support/run-step";
-import { savedFile } from "../../support/user-files";
+import { savedFile } from "../../support/inputs/user-files";
+import { scriptOf } from "../../support/steps/run-step";
 import { marathonWithAccess } from "../applications/applications";
 
 const AUTHENTICATION = { principal: "marathon", secret: Secret.fromParameter("/marathon") };

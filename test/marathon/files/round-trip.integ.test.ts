@@ -1,7 +1,7 @@
 import { MarathonPod } from "../../../lib";
 import { TerraformStack } from "../../../lib/core/terraform";
 import { FakeMarathon } from "../../fakes/marathon/fake-marathon";
-import { removalsOf, runScript, scriptOf } from "../../support/run-step";
+import { removalsOf, runScript, scriptOf } from "../../support/steps/run-step";
 import { definitionOf, ENDPOINT, FEATURES, Options } from "../applications/applications";
 import { LINES, wholeInBridge, wholeInNetwork, wholeOnHost } from "../applications/whole-application";
 import { CAPABLE, load } from "./loading";

@@ -3,8 +3,8 @@ import { CATALOGUE } from "../../../lib/marathon/options/option-catalogue";
 import { confDirectory } from "../../../lib/marathon/options/option-files";
 import { MarathonOption } from "../../../lib/marathon/options/resolve-options";
 import { describeUnless } from "../../support/describe-unless";
-import { missingSystemdReader, readBySystemd, sourcedByBash } from "../../support/environment-file";
-import { anyText } from "../../support/text";
+import { missingSystemdReader, readBySystemd, sourcedByBash } from "../../support/formats/environment-file";
+import { anyText } from "../../support/inputs/text";
 import { Arguments, byConfDirectory, byMarathonItself, byName, bySplittingScript } from "./launchers";
 import { attempt } from "./option-files.fixtures";
 

@@ -1,5 +1,5 @@
 import { Duration, Secret } from "../../../lib";
-import { readVerdicts } from "../../support/verdicts";
+import { readVerdicts } from "../../support/services/verdicts";
 import { machine, SHA256, withMarathon } from "../marathons";
 
 const secret = Secret.fromParameter("/marathon/secret");

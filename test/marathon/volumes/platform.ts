@@ -1,6 +1,6 @@
 import { IConstruct } from "constructs";
 import { DockerEngine, ImageProvider, MarathonApplication, MarathonFileOptions, MesosAgentPoolProps } from "../../../lib";
-import { savedFile } from "../../support/user-files";
+import { savedFile } from "../../support/inputs/user-files";
 import { marathonWithAccess } from "../applications/applications";
 import { CAPABLE, Reader } from "../files/loading";
 

@@ -3,8 +3,8 @@ import { instanceStoreRole } from "../../../lib/mesos/agents/instance-store-role
 import { AgentContext, resolveAgents } from "../../../lib/mesos/agents/mesos-agent-model";
 import { mesosAgentRole } from "../../../lib/mesos/agents/mesos-agent-role";
 import { resolveSecurity } from "../../../lib/mesos/security/security-model";
-import { ADOPTED, casesOf, contentOf, kept, SECRET } from "../../support/edge-cases";
-import { MACHINE } from "../../support/one-machine";
+import { ADOPTED, casesOf, contentOf, kept, SECRET } from "../../support/inputs/edge-cases";
+import { MACHINE } from "../../support/stacks/one-machine";
 
 const PATH = "Stack/Agents";
 const CONTEXT = {

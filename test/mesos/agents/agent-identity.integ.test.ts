@@ -4,7 +4,7 @@ import { dirname, join } from "path";
 import { OperatingSystem } from "../../../lib/machine/operating-system";
 import { agentIdentity } from "../../../lib/mesos/agents/agent-identity";
 import { describeUnless } from "../../support/describe-unless";
-import { pythonNamed, PYTHONS } from "../../support/pythons";
+import { pythonNamed, PYTHONS } from "../../support/programs/pythons";
 import { inFolder } from "../../support/tools";
 
 type Flags = Record<string, string>;

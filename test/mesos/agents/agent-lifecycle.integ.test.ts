@@ -7,10 +7,10 @@ import { LIFECYCLE_UNIT } from "../../../lib/machine/outbound";
 import { LIFECYCLE_SCRIPT, LIFECYCLE_SETTINGS } from "../../../lib/mesos/agents/agent-lifecycle";
 import { groupPermissions } from "../../../lib/nodes/auto-scaling/scaling-group";
 import { pythonWithMoto } from "../../../scripts/embedded-aws/python";
-import { ReadConfig } from "../../support/cloud-config";
 import { newStack, Synthesized } from "../../support/cluster";
-import { evaluate } from "../../support/evaluate";
-import { scalingPool } from "../../support/scaling-pool";
+import { ReadConfig } from "../../support/formats/cloud-config";
+import { scalingPool } from "../../support/stacks/scaling-pool";
+import { evaluate } from "../../support/terraform/evaluate";
 import { output } from "../../support/tools";
 
 const CLOSED = { security: ClusterSecurity.closed({ parameters: "/platform" }) };

@@ -12,7 +12,7 @@ import {
   ZooKeeperEnsemble,
 } from "../../../lib";
 import { newNetwork, newStack, warnings } from "../../support/cluster";
-import { machineConfigs } from "../../support/machine-configs";
+import { machineConfigs } from "../../support/stacks/machine-configs";
 
 const { DEBIAN_12, UBUNTU_16_04 } = OperatingSystem;
 const MIRROR = "https://mirror.example.com/mesos";

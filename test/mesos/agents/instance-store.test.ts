@@ -17,7 +17,7 @@ import { instanceStoreOf, WITHOUT_INSTANCE_STORE } from "../../../lib/machine/in
 import { application, marathonWithAccess, WEB } from "../../marathon/applications/applications";
 import { CAPABLE } from "../../marathon/files/loading";
 import { Synthesized, warnings } from "../../support/cluster";
-import { newHosts } from "../../support/hosts";
+import { newHosts } from "../../support/stacks/hosts";
 import { userData, withMasters } from "../clusters";
 
 const LOCAL = { instanceStore: true, instanceType: "m6id.large" };

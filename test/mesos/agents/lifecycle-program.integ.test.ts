@@ -2,9 +2,9 @@ import { writeFileSync } from "fs";
 import { join } from "path";
 import { LIFECYCLE_SCRIPT, LIFECYCLE_SETTINGS } from "../../../lib/mesos/agents/agent-lifecycle";
 import { Event, runLifecycle, Scenario } from "../../fakes/lifecycle";
-import { newCertificate } from "../../support/certificate";
-import { PYTHONS } from "../../support/pythons";
-import { scalingPool } from "../../support/scaling-pool";
+import { newCertificate } from "../../support/keys/certificate";
+import { PYTHONS } from "../../support/programs/pythons";
+import { scalingPool } from "../../support/stacks/scaling-pool";
 import { temporaryFolder } from "../../support/tools";
 
 const { files } = scalingPool().nodes._machines.builders[0].config;

@@ -32,7 +32,7 @@ import {
   ZooKeeperEnsemble,
 } from "../../../lib";
 import { newNetwork, newStack, Synthesized, warnings } from "../../support/cluster";
-import { machineConfigs } from "../../support/machine-configs";
+import { machineConfigs } from "../../support/stacks/machine-configs";
 import { edges } from "../clusters";
 
 const parameters = "/c";

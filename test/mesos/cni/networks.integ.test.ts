@@ -1,6 +1,6 @@
 import { CniNetwork } from "../../../lib";
 import { describeUnless } from "../../support/describe-unless";
-import { missingSystemdAnalyze, unitComplaints } from "../../support/systemd-analyze";
+import { missingSystemdAnalyze, unitComplaints } from "../../support/formats/systemd-analyze";
 import { agent } from "./agents";
 
 const bridge = (name: string, props: object = {}) =>

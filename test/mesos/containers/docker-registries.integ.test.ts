@@ -3,7 +3,7 @@ import { userInfo } from "node:os";
 import { join } from "node:path";
 import { DockerEngine, Secret } from "../../../lib";
 import { describeUnless } from "../../support/describe-unless";
-import { pythonNamed, PYTHONS } from "../../support/pythons";
+import { pythonNamed, PYTHONS } from "../../support/programs/pythons";
 import { inFolder, output } from "../../support/tools";
 import { agent, contentOf } from "./agents";
 

@@ -9,10 +9,10 @@ import { dirname, join } from "path";
 import { setTimeout } from "timers/promises";
 import { promisify } from "util";
 import { ImageProvider } from "../../../lib";
-import { newCertificate } from "../../support/certificate";
 import { describeUnless } from "../../support/describe-unless";
+import { settingsOf } from "../../support/formats/unit-file";
+import { newCertificate } from "../../support/keys/certificate";
 import { missingTools } from "../../support/tools";
-import { settingsOf } from "../../support/unit-file";
 import { agent } from "./agents";
 
 const REGISTRY = "123456789012.dkr.ecr.eu-west-1.amazonaws.com";

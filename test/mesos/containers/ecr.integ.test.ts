@@ -2,8 +2,8 @@ import { TerraformVariable } from "cdktf";
 import { DockerEngine, ImageProvider, MesosAgentPool, Secret } from "../../../lib";
 import { Synthesized } from "../../support/cluster";
 import { describeUnless } from "../../support/describe-unless";
-import { evaluate } from "../../support/evaluate";
-import { missingSystemdAnalyze, unitComplaints } from "../../support/systemd-analyze";
+import { missingSystemdAnalyze, unitComplaints } from "../../support/formats/systemd-analyze";
+import { evaluate } from "../../support/terraform/evaluate";
 import { withMasters } from "../clusters";
 import { agent, contentOf, flagFiles, XENIAL } from "./agents";
 

@@ -2,8 +2,8 @@ import { writeFileSync } from "fs";
 import { join } from "path";
 import { Launcher } from "../../../lib";
 import { describeUnless } from "../../support/describe-unless";
+import { settingsOf } from "../../support/formats/unit-file";
 import { inFolder, missingTools, output } from "../../support/tools";
-import { settingsOf } from "../../support/unit-file";
 import { agent, contentOf, XENIAL } from "./agents";
 
 const DROP_IN = "/etc/systemd/system/mesos-agent.service.d/launcher.conf";

@@ -11,7 +11,7 @@ import {
 } from "../../../lib";
 import { readFlagFiles } from "../../../lib/mesos/files/flag-files";
 import { warnings } from "../../support/cluster";
-import { ENCODINGS, savedDirectory, savedFile } from "../../support/user-files";
+import { ENCODINGS, savedDirectory, savedFile } from "../../support/inputs/user-files";
 import { withMasters } from "../clusters";
 import { agent, flagFiles } from "../containers/agents";
 

@@ -6,7 +6,7 @@ import { basename, dirname, join } from "path";
 import { Size } from "../../../lib";
 import { pythonProgram } from "../../../lib/bundler/program";
 import { describeUnless } from "../../support/describe-unless";
-import { pythonPath, PYTHONS } from "../../support/pythons";
+import { pythonPath, PYTHONS } from "../../support/programs/pythons";
 import { temporaryFolder } from "../../support/tools";
 import { become, CLIENT_PORT, ensembleOnLoopback, Member, missingServer } from "../../support/zookeeper/members";
 import { restrict, withSession } from "../../support/zookeeper/znodes";

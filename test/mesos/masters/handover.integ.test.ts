@@ -2,8 +2,8 @@ import { describeUnless } from "../../support/describe-unless";
 import { eventually } from "../../support/eventually";
 import { LoopbackCluster } from "../../support/masters/loopback-cluster";
 import { Master } from "../../support/masters/master";
-import { PYTHONS } from "../../support/pythons";
-import { health } from "../../support/run-health";
+import { PYTHONS } from "../../support/programs/pythons";
+import { health } from "../../support/programs/run-health";
 import { missingTools } from "../../support/tools";
 import { missingServer } from "../../support/zookeeper/members";
 

@@ -3,8 +3,8 @@ import { MasterContext, resolveMasters } from "../../../lib/mesos/masters/mesos-
 import { mesosMasterRole } from "../../../lib/mesos/masters/mesos-master-role";
 import { resolveSecurity } from "../../../lib/mesos/security/security-model";
 import { AdoptedSettings } from "../../../lib/settings/adopted-settings";
-import { ADOPTED, casesOf, contentOf, kept, SECRET, testValues } from "../../support/edge-cases";
-import { MACHINE } from "../../support/one-machine";
+import { ADOPTED, casesOf, contentOf, kept, SECRET, testValues } from "../../support/inputs/edge-cases";
+import { MACHINE } from "../../support/stacks/one-machine";
 
 const PATH = "Stack/Masters";
 

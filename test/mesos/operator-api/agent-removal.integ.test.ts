@@ -20,8 +20,8 @@ import { SynthesizedCluster } from "../../../lib/testing";
 import { withFakeResources } from "../../fakes/fake-resources";
 import { terraformWithFakeMasters } from "../../fakes/mesos/fake-master-access";
 import { newNetwork, newStack, Synthesized } from "../../support/cluster";
-import { cycleIn, dependenciesOf } from "../../support/cycles";
-import { scriptParts } from "../../support/run-step";
+import { scriptParts } from "../../support/steps/run-step";
+import { cycleIn, dependenciesOf } from "../../support/terraform/cycles";
 import { inFolder } from "../../support/tools";
 
 const DOMAIN = "mesos.example.internal";

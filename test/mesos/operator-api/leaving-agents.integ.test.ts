@@ -6,8 +6,8 @@ import { StepsLocal } from "../../../lib/contracts/manifests/locals";
 import { terraformWithFakeMasters } from "../../fakes/mesos/fake-master-access";
 import { withMarathon } from "../../marathon/marathons";
 import { newNetwork, newStack, Synthesized, warnings } from "../../support/cluster";
-import { dependenciesOf } from "../../support/cycles";
-import { scriptParts } from "../../support/run-step";
+import { scriptParts } from "../../support/steps/run-step";
+import { dependenciesOf } from "../../support/terraform/cycles";
 import { inFolder } from "../../support/tools";
 
 const KEY = "ssh-ed25519 AAAAC3Nz";

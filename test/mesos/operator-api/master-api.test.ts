@@ -1,6 +1,6 @@
 import { AclEntity, MachineCertificates, MesosMasters, MesosRoleWeight, MesosTls, Secret, ZooKeeperEnsemble } from "../../../lib";
 import { newNetwork, newStack } from "../../support/cluster";
-import { partsOf } from "../../support/setting-scripts";
+import { partsOf } from "../../support/steps/setting-scripts";
 import { withMasters } from "../clusters";
 import { mastersWithAccess, weightScripts } from "./masters-with-access";
 

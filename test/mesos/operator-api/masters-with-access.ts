@@ -9,7 +9,7 @@ import {
   ZooKeeperEnsemble,
 } from "../../../lib";
 import { newNetwork, newStack } from "../../support/cluster";
-import { settingScripts } from "../../support/setting-scripts";
+import { settingScripts } from "../../support/steps/setting-scripts";
 
 interface Machines {
   readonly operatingSystem?: OperatingSystem;

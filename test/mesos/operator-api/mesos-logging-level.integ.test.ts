@@ -2,9 +2,9 @@ import { once } from "events";
 import { createServer } from "net";
 import { Duration, MesosAgentPool, MesosLoggingLevel } from "../../../lib";
 import { FakeMesos } from "../../fakes/mesos/fake-mesos";
-import { PYTHONS } from "../../support/pythons";
-import { partsOf, runLocally, settingScripts } from "../../support/setting-scripts";
-import { savedFile } from "../../support/user-files";
+import { savedFile } from "../../support/inputs/user-files";
+import { PYTHONS } from "../../support/programs/pythons";
+import { partsOf, runLocally, settingScripts } from "../../support/steps/setting-scripts";
 import { mastersWithAccess } from "./masters-with-access";
 
 function script(props: object = {}, ofAgents = false) {

@@ -8,8 +8,8 @@ import { AclEntity, Duration, MesosAgentPool, MesosMaintenance, MesosMaintenance
 import { FakeMesos } from "../../fakes/mesos/fake-mesos";
 import { Synthesized } from "../../support/cluster";
 import { eventually } from "../../support/eventually";
-import { PYTHONS } from "../../support/pythons";
-import { runLocally, settingScripts } from "../../support/setting-scripts";
+import { PYTHONS } from "../../support/programs/pythons";
+import { runLocally, settingScripts } from "../../support/steps/setting-scripts";
 import { mastersWithAccess } from "./masters-with-access";
 
 const START = "2027-03-01T22:00:00Z";

@@ -1,8 +1,8 @@
 import { AclEntity, MesosPackages, MesosQuota, OperatingSystem, Secret, Size } from "../../../lib";
 import { FakeMesos } from "../../fakes/mesos/fake-mesos";
-import { printed } from "../../support/descriptions";
-import { PYTHONS } from "../../support/pythons";
-import { partsOf, runLocally, settingScripts } from "../../support/setting-scripts";
+import { PYTHONS } from "../../support/programs/pythons";
+import { printed } from "../../support/steps/descriptions";
+import { partsOf, runLocally, settingScripts } from "../../support/steps/setting-scripts";
 import { mastersWithAccess } from "./masters-with-access";
 
 const OLD = { operatingSystem: OperatingSystem.UBUNTU_16_04, packages: MesosPackages.mesosphere({ version: "1.8.0" }) };

@@ -12,9 +12,9 @@ import {
 } from "../../../lib";
 import { FakeAgent, Resource } from "../../fakes/mesos/fake-agent";
 import { FakeMesos } from "../../fakes/mesos/fake-mesos";
-import { printed } from "../../support/descriptions";
-import { PYTHONS } from "../../support/pythons";
-import { partsOf, runLocally, settingScripts } from "../../support/setting-scripts";
+import { PYTHONS } from "../../support/programs/pythons";
+import { printed } from "../../support/steps/descriptions";
+import { partsOf, runLocally, settingScripts } from "../../support/steps/setting-scripts";
 import { mastersWithAccess } from "./masters-with-access";
 
 /** The agent of the fake master. */

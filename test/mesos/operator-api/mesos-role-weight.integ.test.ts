@@ -1,8 +1,8 @@
 import { MesosPackages, MesosRoleWeight, OperatingSystem } from "../../../lib";
 import { FakeMesos } from "../../fakes/mesos/fake-mesos";
-import { printed } from "../../support/descriptions";
-import { PYTHONS } from "../../support/pythons";
-import { runLocally, settingScripts } from "../../support/setting-scripts";
+import { PYTHONS } from "../../support/programs/pythons";
+import { printed } from "../../support/steps/descriptions";
+import { runLocally, settingScripts } from "../../support/steps/setting-scripts";
 import { mastersWithAccess } from "./masters-with-access";
 
 /** The scripts that set and reset a weight. */

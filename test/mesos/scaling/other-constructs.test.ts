@@ -28,8 +28,8 @@ import { addFakeMirror, MIRROR_LOCATION } from "../../fakes/vendors/fake-mirror"
 import { LEAST } from "../../jenkins/jenkinses";
 import { WEB } from "../../marathon/applications/applications";
 import { newNetwork, newStack, Synthesized, warnings } from "../../support/cluster";
-import { cycleIn, dependenciesOf } from "../../support/cycles";
-import { largeText } from "../../support/large-content";
+import { largeText } from "../../support/inputs/large-content";
+import { cycleIn, dependenciesOf } from "../../support/terraform/cycles";
 import { cluster, SCALING } from "./clusters";
 
 type Cluster = ReturnType<typeof cluster>;

@@ -18,7 +18,7 @@ import { LEAST } from "../../jenkins/jenkinses";
 import { Options, WEB } from "../../marathon/applications/applications";
 import { CAPABLE } from "../../marathon/files/loading";
 import { metronomeWithAccess as withMetronome, VEGETA } from "../../metronome/jobs/jobs";
-import { scriptOf, scriptParts } from "../../support/run-step";
+import { scriptOf, scriptParts } from "../../support/steps/run-step";
 import { cluster, findings, SCALING, WITH_DOMAIN } from "./clusters";
 
 type Pools = Record<string, Partial<MesosAgentPoolProps>>;

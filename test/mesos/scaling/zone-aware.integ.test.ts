@@ -1,7 +1,7 @@
 import { MachineAccess, NodeGroup } from "../../../lib";
 import { Synthesized } from "../../support/cluster";
-import { evaluate } from "../../support/evaluate";
-import { scriptOf, scriptParts } from "../../support/run-step";
+import { scriptOf, scriptParts } from "../../support/steps/run-step";
+import { evaluate } from "../../support/terraform/evaluate";
 import { cluster, WITH_DOMAIN } from "./clusters";
 
 const access = MachineAccess.ssh();

@@ -16,7 +16,7 @@ import { SynthesizedCluster, SynthesizedMachine } from "../../../lib/testing";
 import { archive, LIBRARY } from "../../marathon/marathons";
 import { archive as metronome } from "../../metronome/metronomes";
 import { newNetwork, newStack, Synthesized, warnings } from "../../support/cluster";
-import { settingsOf } from "../../support/unit-file";
+import { settingsOf } from "../../support/formats/unit-file";
 import { withMasters } from "../clusters";
 
 const secret = (name: string) => Secret.fromParameter(`/mesos/${name}`);

@@ -7,10 +7,10 @@ import { taskCredentialsRole } from "../../../lib/mesos/security/task-credential
 import { pythonWithMoto } from "../../../scripts/embedded-aws/python";
 import { checked } from "../../contracts/check";
 import { describeUnless } from "../../support/describe-unless";
+import { unitComplaints } from "../../support/formats/systemd-analyze";
+import { readUnit } from "../../support/formats/unit-file";
 import { JOBS } from "../../support/stacks/task-roles";
-import { unitComplaints } from "../../support/systemd-analyze";
 import { HANGS, inFolder, missingTools, output } from "../../support/tools";
-import { readUnit } from "../../support/unit-file";
 
 const STORY = join(__dirname, "../../fakes/task-credentials/story.py");
 const NAMESPACES = ["--net", "--pid", "--fork", "--kill-child", "--mount-proc"];

@@ -18,7 +18,7 @@ import {
   ZooKeeperEnsemble,
 } from "../../../lib";
 import { newNetwork, newStack, warnings } from "../../support/cluster";
-import { machineConfigs } from "../../support/machine-configs";
+import { machineConfigs } from "../../support/stacks/machine-configs";
 
 const BLOCKED = { taskMetadata: TaskMetadata.BLOCKED };
 const ALLOWED = { taskMetadata: TaskMetadata.ALLOWED };

@@ -4,8 +4,8 @@ import { Duration, MachineCertificates, MarathonService, MesosTls } from "../../
 import { SynthesizedMachine } from "../../../lib/testing";
 import { archive, LIBRARY } from "../../marathon/marathons";
 import { describeUnless } from "../../support/describe-unless";
+import { settingsOf } from "../../support/formats/unit-file";
 import { inFolder, missingTools, output } from "../../support/tools";
-import { settingsOf } from "../../support/unit-file";
 import { authority, cluster, machines } from "./tls.fixtures";
 
 /** Runs the commands of a certificate unit in a folder. */

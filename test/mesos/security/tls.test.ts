@@ -16,7 +16,7 @@ import { SynthesizedCluster, SynthesizedMachine } from "../../../lib/testing";
 import { archive, LIBRARY } from "../../marathon/marathons";
 import { archive as metronome } from "../../metronome/metronomes";
 import { newNetwork, newStack, Synthesized, warnings } from "../../support/cluster";
-import { sourcedByBash } from "../../support/environment-file";
+import { sourcedByBash } from "../../support/formats/environment-file";
 import { withMasters } from "../clusters";
 import { authority, cluster, machines } from "./tls.fixtures";
 

@@ -23,7 +23,7 @@ import { archive, LIBRARY } from "../../marathon/marathons";
 import { archive as metronome } from "../../metronome/metronomes";
 import { newNetwork, newStack } from "../../support/cluster";
 import { describeUnless } from "../../support/describe-unless";
-import { missingSystemdReader, readBySystemd, sourcedByBash } from "../../support/environment-file";
+import { missingSystemdReader, readBySystemd, sourcedByBash } from "../../support/formats/environment-file";
 import { inFolder } from "../../support/tools";
 import { withMasters, withZooKeeper } from "../clusters";
 

@@ -9,7 +9,7 @@ import {
 } from "../../../lib";
 import { checkJobMaps, jobRequirements, jobTexts, resolveJob } from "../../../lib/metronome/jobs/job-model";
 import { hasExpired } from "../../../lib/metronome/jobs/schedule-model";
-import { casesOf, testValues } from "../../support/edge-cases";
+import { casesOf, testValues } from "../../support/inputs/edge-cases";
 
 const IMAGE = { image: "alpine" };
 const KEY_VOLUME = { secrets: { key: "/key" }, volumes: [{ containerPath: "key", secret: "key" }] };

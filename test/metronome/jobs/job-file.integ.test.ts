@@ -1,8 +1,8 @@
 import { MetronomeJob } from "../../../lib";
 import { FakeMetronome } from "../../fakes/metronome/fake-metronome";
 import { Synthesized, warnings } from "../../support/cluster";
-import { runScript, scriptOf } from "../../support/run-step";
-import { savedFile } from "../../support/user-files";
+import { savedFile } from "../../support/inputs/user-files";
+import { runScript, scriptOf } from "../../support/steps/run-step";
 import { deployJob, ENDPOINT, inputOf, metronomeWithAccess } from "./jobs";
 
 test("an export loads without its status, and warns if it lacks the schedules", () => {

@@ -8,7 +8,7 @@ import {
   Size,
 } from "../../../lib";
 import { TerraformStack } from "../../../lib/core/terraform";
-import { Ran, removalsOf, runScript, scriptOf } from "../../support/run-step";
+import { Ran, removalsOf, runScript, scriptOf } from "../../support/steps/run-step";
 import { archive, withMetronome } from "../metronomes";
 
 /** Properties of a job without its Metronome service. */

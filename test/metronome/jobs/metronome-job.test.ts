@@ -1,6 +1,6 @@
 import { DockerEngine, Duration, MetronomeConstraint, MetronomeJob, Secret } from "../../../lib";
 import { Synthesized } from "../../support/cluster";
-import { removalsOf } from "../../support/run-step";
+import { removalsOf } from "../../support/steps/run-step";
 import { withMetronome } from "../metronomes";
 import { job, metronomeWithAccess, Options, VEGETA } from "./jobs";
 

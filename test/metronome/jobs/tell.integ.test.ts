@@ -10,8 +10,8 @@ import {
   Size,
 } from "../../../lib";
 import { FakeMetronome } from "../../fakes/metronome/fake-metronome";
-import { PYTHONS, pythonNamed } from "../../support/pythons";
-import { removalsOf, runScript, scriptParts } from "../../support/run-step";
+import { PYTHONS, pythonNamed } from "../../support/programs/pythons";
+import { removalsOf, runScript, scriptParts } from "../../support/steps/run-step";
 import { deployJob, ENDPOINT, job, metronomeWithAccess, Options, remove, VEGETA } from "./jobs";
 
 let metronome: FakeMetronome;

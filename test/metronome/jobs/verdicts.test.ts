@@ -1,5 +1,5 @@
 import { FakeMetronome } from "../../fakes/metronome/fake-metronome";
-import { readVerdicts, RecordedRequest, Verdict } from "../../support/verdicts";
+import { readVerdicts, RecordedRequest, Verdict } from "../../support/services/verdicts";
 
 interface JobVerdict extends Verdict {
   readonly schedule?: RecordedRequest["body"];

@@ -15,7 +15,7 @@ import {
 } from "../../../lib";
 import { withMasters } from "../../mesos/clusters";
 import { Synthesized, warnings } from "../../support/cluster";
-import { printed } from "../../support/descriptions";
+import { printed } from "../../support/steps/descriptions";
 
 const scaling = AgentScaling.between(3, 500);
 const spot = (...instanceTypes: string[]) => Capacity.spot({ instanceTypes });

@@ -1,7 +1,7 @@
 import { AgentSchedule } from "../../../lib";
 import { ref, Token } from "../../../lib/core/terraform";
 import { resolveSchedules } from "../../../lib/nodes/auto-scaling/schedule-model";
-import { casesOf, testValues } from "../../support/edge-cases";
+import { casesOf, testValues } from "../../support/inputs/edge-cases";
 
 const MORNING = { cron: "0 7 * * *" };
 

@@ -15,7 +15,7 @@ import {
 import { pythonWithMoto } from "../../../scripts/embedded-aws/python";
 import { withMasters } from "../../mesos/clusters";
 import { newNetwork, newStack, Synthesized, warnings } from "../../support/cluster";
-import { evaluate } from "../../support/evaluate";
+import { evaluate } from "../../support/terraform/evaluate";
 
 const READ = { actions: ["ssm:GetParameter"], resources: ["arn:aws:ssm:eu-west-1:123456789012:parameter/web/*"] };
 const CLOUDWATCH = "arn:aws:iam::aws:policy/CloudWatchAgentServerPolicy";

@@ -32,14 +32,14 @@ import {
 } from "../../../lib";
 import { LOADER_FOLDER } from "../../../lib/cloud-init/stored-boot";
 import { machineFiles } from "../../../lib/machine/machine-contents";
-import { tenAuthorities } from "../../support/certificate";
-import { ReadConfig } from "../../support/cloud-config";
 import { newNetwork, newStack, Synthesized, warnings } from "../../support/cluster";
-import { largeText } from "../../support/large-content";
+import { ReadConfig } from "../../support/formats/cloud-config";
+import { largeText } from "../../support/inputs/large-content";
+import { tenAuthorities } from "../../support/keys/certificate";
 import { Plan } from "../../support/plan/plan";
 import { plannedObjects } from "../../support/plan/planned-objects";
 import { plannedVpc } from "../../support/plan/planned-vpc";
-import { appliedOutputs } from "../../support/terraform-outputs";
+import { appliedOutputs } from "../../support/terraform/terraform-outputs";
 import { inFolder, output } from "../../support/tools";
 
 const LIMIT = 16_384;

@@ -2,8 +2,8 @@ import { MachineFile } from "../../../lib/machine/machine-fragment";
 import { OperatingSystem } from "../../../lib/machine/operating-system";
 import { UserData } from "../../../lib/nodes/aws/user-data";
 import { MachineBuilder } from "../../../lib/nodes/machine-builder";
-import { MACHINE } from "../../support/one-machine";
-import { TOKEN } from "../../support/references";
+import { MACHINE } from "../../support/stacks/one-machine";
+import { TOKEN } from "../../support/terraform/references";
 
 export const LIMIT = 16_384;
 

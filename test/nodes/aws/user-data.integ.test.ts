@@ -2,8 +2,8 @@ import { createHash } from "crypto";
 import { gunzipSync } from "zlib";
 import { placeholder } from "../../../lib/machine/placeholders";
 import { UserData } from "../../../lib/nodes/aws/user-data";
-import { synthesized } from "../../support/references";
-import { appliedOutputs } from "../../support/terraform-outputs";
+import { synthesized } from "../../support/terraform/references";
+import { appliedOutputs } from "../../support/terraform/terraform-outputs";
 import { LIMIT, userData } from "./user-data.fixtures";
 
 /** Deterministic text that does not compress. */

@@ -3,8 +3,8 @@ import { OperatingSystem } from "../../../lib/machine/operating-system";
 import { placeholder } from "../../../lib/machine/placeholders";
 import { UserData } from "../../../lib/nodes/aws/user-data";
 import { MachineBuilder } from "../../../lib/nodes/machine-builder";
-import { MACHINE } from "../../support/one-machine";
-import { synthesized, TOKEN } from "../../support/references";
+import { MACHINE } from "../../support/stacks/one-machine";
+import { synthesized, TOKEN } from "../../support/terraform/references";
 import { configured, LIMIT, userData } from "./user-data.fixtures";
 
 const REFERENCE = "${local.address}";

@@ -3,8 +3,8 @@ import { ref, Token } from "../../../lib/core/terraform";
 import { MachineRole } from "../../../lib/machine/machine-fragment";
 import { notOnTheMachines, resolveContent } from "../../../lib/nodes/content/content-model";
 import { contentRole } from "../../../lib/nodes/content/content-role";
-import { casesOf, SECRET, testValues } from "../../support/edge-cases";
-import { MACHINE } from "../../support/one-machine";
+import { casesOf, SECRET, testValues } from "../../support/inputs/edge-cases";
+import { MACHINE } from "../../support/stacks/one-machine";
 
 const PATH = "Stack/Content";
 const DOWNLOAD = { url: "https://files.example.com/tool.tar.gz", sha256: "a".repeat(64), path: "/opt/tool" };

@@ -11,7 +11,7 @@ import {
 } from "../../../lib";
 import { findings } from "../../mesos/scaling/clusters";
 import { newNetwork, newStack } from "../../support/cluster";
-import { newHosts } from "../../support/hosts";
+import { newHosts } from "../../support/stacks/hosts";
 
 type Props = Omit<MachineContentProps, "nodes">;
 

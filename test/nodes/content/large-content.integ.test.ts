@@ -1,9 +1,9 @@
 import { gzipSync } from "zlib";
 import { MachineAccess, MachineContent, NodeGroup, NodePool, SynthesizedCluster, ZooKeeperEnsemble } from "../../../lib";
 import { newNetwork, newStack, Synthesized } from "../../support/cluster";
-import { evaluate } from "../../support/evaluate";
-import { newHosts } from "../../support/hosts";
-import { largeText } from "../../support/large-content";
+import { largeText } from "../../support/inputs/large-content";
+import { newHosts } from "../../support/stacks/hosts";
+import { evaluate } from "../../support/terraform/evaluate";
 
 const TEXT = largeText();
 

@@ -2,7 +2,7 @@ import { TerraformStack, TerraformVariable } from "cdktf";
 import { parse } from "yaml";
 import { MachineContent, NodeGroup, SynthesizedCluster } from "../../../lib";
 import { newNetwork, newStack, Synthesized } from "../../support/cluster";
-import { evaluate } from "../../support/evaluate";
+import { evaluate } from "../../support/terraform/evaluate";
 
 const group = (stack: TerraformStack) => new NodeGroup(stack, "Nodes", { network: newNetwork(stack), size: 1 });
 

@@ -20,8 +20,8 @@ import {
 import { renderCloudConfig } from "../../../lib/cloud-init/render";
 import { inputLines, updateRecords } from "../../../lib/in-place-update/records";
 import { newNetwork, newStack, Synthesized } from "../../support/cluster";
-import { firstBootScripts } from "../../support/first-boot";
-import { newHosts } from "../../support/hosts";
+import { newHosts } from "../../support/stacks/hosts";
+import { firstBootScripts } from "../../support/steps/first-boot";
 import { temporaryFolder } from "../../support/tools";
 
 type Props = Omit<MachineContentProps, "nodes">;

@@ -13,7 +13,7 @@ import {
 } from "../../../lib";
 import { STAGES_CONTEXT } from "../../../lib/contracts/voters/stages";
 import { newNetwork, newStack, Synthesized } from "../../support/cluster";
-import { steps } from "../../support/steps";
+import { steps } from "../../support/steps/steps";
 
 function withAccess(stack = newStack()) {
   new MachineDefaults(stack, "Defaults", { access: MachineAccess.ssh() });

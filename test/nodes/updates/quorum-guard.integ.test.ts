@@ -8,8 +8,8 @@ import { INamedNodes } from "../../../lib/nodes/nodes";
 import { QuorumGuard } from "../../../lib/nodes/updates/quorum-guard";
 import { newStack } from "../../support/cluster";
 import { describeWithAws } from "../../support/embedded-aws";
-import { Members, MembersChange, MEMBERS_CHANGES } from "../../support/membership-changes";
-import { Terraform } from "../../support/terraform";
+import { Members, MembersChange, MEMBERS_CHANGES } from "../../support/steps/membership-changes";
+import { Terraform } from "../../support/terraform/terraform";
 
 const ACCESS = MachineAccess.systemsManager();
 /** Only a step on a machine can check whether the removed member still runs, so a plan rejects this. */

@@ -17,8 +17,8 @@ import {
 } from "../../../lib";
 import { NullResource } from "../../../lib/core/null-provider";
 import { newNetwork, newStack, Synthesized } from "../../support/cluster";
-import { emptyStack, newHosts } from "../../support/hosts";
-import { withPlainReferences } from "../../support/run-step";
+import { emptyStack, newHosts } from "../../support/stacks/hosts";
+import { withPlainReferences } from "../../support/steps/run-step";
 
 const sha256 = "0123456789abcdef".repeat(4);
 const files = (name: string) => ({ url: `https://files.example.com/${name}`, sha256 });

@@ -14,8 +14,8 @@ import {
 import { withoutPoolLocals } from "../../../lib/contracts/stack/pool-locals";
 import { NullResource } from "../../../lib/core/null-provider";
 import { newNetwork, newStack, Synthesized, warnings } from "../../support/cluster";
-import { emptyStack, newHosts } from "../../support/hosts";
-import { Step, steps } from "../../support/steps";
+import { emptyStack, newHosts } from "../../support/stacks/hosts";
+import { Step, steps } from "../../support/steps/steps";
 
 const machines = {
   image: MachineImage.ami("ami-1"),

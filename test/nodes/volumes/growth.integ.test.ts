@@ -1,6 +1,6 @@
 import { MachineImage, Size, ZooKeeperEnsemble } from "../../../lib";
 import { newNetwork, newStack, Synthesized } from "../../support/cluster";
-import { evaluate } from "../../support/evaluate";
+import { evaluate } from "../../support/terraform/evaluate";
 
 function synthesized(gibibytes: number): Synthesized {
   const stack = newStack();

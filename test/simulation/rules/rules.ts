@@ -1,5 +1,5 @@
 // What must hold in the cluster, whichever commands run, and whatever fails.
-import { canSplit } from "../../support/quorums";
+import { canSplit } from "../../support/steps/quorums";
 import type { Run } from "../story/run";
 import type { Code } from "../terraform/code";
 import { configurationOf } from "../terraform/configuration";

@@ -1,5 +1,5 @@
 import type { MesosMasterHealth } from "../../../lib/machine/health-check";
-import type { Quorum as VotingRule } from "../../support/quorums";
+import type { Quorum as VotingRule } from "../../support/steps/quorums";
 import { Machine } from "./machine";
 import { Quorum } from "./quorum";
 

@@ -1,4 +1,4 @@
-import type { Quorum as VotingRule } from "../../support/quorums";
+import type { Quorum as VotingRule } from "../../support/steps/quorums";
 import { Machine } from "./machine";
 import type { World } from "./world";
 

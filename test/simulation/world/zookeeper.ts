@@ -1,5 +1,5 @@
 import type { ZooKeeperHealth } from "../../../lib/machine/health-check";
-import type { Quorum as VotingRule } from "../../support/quorums";
+import type { Quorum as VotingRule } from "../../support/steps/quorums";
 import { hostnameIn, Machine } from "./machine";
 import { Quorum, Znode } from "./quorum";
 

@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import * as library from "../../../lib";
-import { built } from "../build";
+import { built } from "../package/build";
 import { COMPANIONS, Fixtures, OTHER_SAMPLES, SAMPLES, SIBLINGS, VALUES } from "./samples";
 
 interface Type {

@@ -5,8 +5,8 @@ import { setTimeout } from "timers/promises";
 import { TerraformStack } from "cdktf";
 import { ClusterNetwork, IClusterNetwork } from "../../../lib";
 import { EmbeddedAws } from "../../../scripts/embedded-aws/embedded-aws";
-import { installAwsCli } from "../aws-cli";
-import { Attempt, Terraform } from "../terraform";
+import { installAwsCli } from "../aws/aws-cli";
+import { Attempt, Terraform } from "../terraform/terraform";
 import { output } from "../tools";
 
 const RUNNING_BUILDS = {

@@ -2,7 +2,7 @@ import fc from "fast-check";
 import { FakeProgram, Invocation } from "../../fakes/fake-programs";
 import { FakeCluster } from "../../fakes/operations/fake-cluster";
 import { IS_LONG_RUN } from "../../support/long-run";
-import { Ended } from "../../support/project";
+import { Ended } from "../projects/project";
 
 const fail = (): string => {
   throw new Error("Connection timed out");

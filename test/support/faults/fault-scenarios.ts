@@ -2,7 +2,7 @@ import { rmSync } from "fs";
 import fc from "fast-check";
 import { FakeCluster } from "../../fakes/operations/fake-cluster";
 import { IS_LONG_RUN } from "../../support/long-run";
-import { Ended } from "../../support/project";
+import { Ended } from "../projects/project";
 import { failEachRead, FailingRead } from "./failing-reads";
 import {
   machinesNamedIn,

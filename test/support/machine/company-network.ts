@@ -1,8 +1,8 @@
 import { ChildProcess } from "child_process";
 import { readFileSync, writeFileSync } from "fs";
 import { join } from "path";
-import { Certificate } from "../certificate";
 import { eventually } from "../eventually";
+import { Certificate } from "../keys/certificate";
 import { output } from "../tools";
 import { Bench } from "./bench";
 import { INTERNET } from "./internet";

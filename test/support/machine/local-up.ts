@@ -1,7 +1,7 @@
 import { readdirSync } from "fs";
 import { join } from "path";
 import { setTimeout } from "timers/promises";
-import type { Project } from "../project";
+import type { Project } from "../projects/project";
 import { engine } from "./container";
 import { run } from "./process";
 import { checkSoundness } from "./soundness";

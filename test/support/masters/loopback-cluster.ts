@@ -14,11 +14,11 @@ import {
   ZooKeeperEnsemble,
 } from "../../../lib";
 import { MachineConfig } from "../../../lib/machine/merge";
-import { Certificate } from "../certificate";
 import { eventually } from "../eventually";
-import { emptyStack, newHosts } from "../hosts";
+import { Certificate } from "../keys/certificate";
 import { mesosDebFile } from "../machine/mesos-debs";
-import { machineConfigs } from "../machine-configs";
+import { emptyStack, newHosts } from "../stacks/hosts";
+import { machineConfigs } from "../stacks/machine-configs";
 import { HANGS, output } from "../tools";
 import { become, CLIENT_PORT, ensembleOnLoopback, Member } from "../zookeeper/members";
 import { Master, MASTER_PORT, ZK_PASSWORD } from "./master";

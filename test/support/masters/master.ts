@@ -8,8 +8,8 @@ import { setTimeout } from "timers/promises";
 import { program } from "../../../lib/bundler/program";
 import { HealthCheck } from "../../../lib/machine/health-check";
 import { MachineConfig } from "../../../lib/machine/merge";
-import { Certificate } from "../certificate";
-import { settingsOf } from "../unit-file";
+import { settingsOf } from "../formats/unit-file";
+import { Certificate } from "../keys/certificate";
 
 export const MASTER_PORT = 25_050;
 export const ZK_PASSWORD = "p@ss word";

@@ -1,8 +1,8 @@
 import { SynthesizedMachine } from "../../../lib/testing";
-import { firstBootScripts } from "../first-boot";
+import { readUnit } from "../formats/unit-file";
 import { SCENARIOS } from "../scenarios";
+import { firstBootScripts } from "../steps/first-boot";
 import { output } from "../tools";
-import { readUnit } from "../unit-file";
 import { filled } from "./machines";
 
 /** A script that is delivered to a machine. */

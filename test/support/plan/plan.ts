@@ -4,7 +4,7 @@ import { Address4 } from "ip-address";
 import { compressedParts } from "../../../lib/testing/from-text/user-data";
 import { joinParts, templateParts } from "../../../lib/testing/terraform-template";
 import { Synthesized } from "../cluster";
-import { evaluate as inTerraform } from "../evaluate";
+import { evaluate as inTerraform } from "../terraform/evaluate";
 import { evaluate, listOf } from "./expression";
 
 type Arguments = Readonly<Record<string, unknown>>;

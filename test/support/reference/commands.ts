@@ -1,5 +1,5 @@
 import { execFileSync } from "child_process";
-import { built } from "../build";
+import { built } from "../package/build";
 import { blocks, code, section } from "./markdown";
 
 const MAIN = built("build/cli/main.js");

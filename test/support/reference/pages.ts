@@ -1,8 +1,8 @@
 import { readFileSync } from "fs";
 import { TerraformStack } from "cdktf";
 import { SynthesizedCluster } from "../../../lib";
-import { built } from "../build";
 import { Synthesized } from "../cluster";
+import { built } from "../package/build";
 import { stackOf } from "../snippets/run";
 import { filledIn } from "../snippets/snippets";
 import { Api, ApiType, isConstruct } from "./api";

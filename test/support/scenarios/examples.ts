@@ -12,7 +12,7 @@ import { Platform } from "../../../examples/platform/stack";
 import { ProductionCluster } from "../../../examples/production/stack";
 import { SmallCluster } from "../../../examples/small-cluster/stack";
 import { Cluster } from "../../../examples/two-clusters/stack";
-import { withLockedPlugins } from "../locked-plugins";
+import { withLockedPlugins } from "../projects/locked-plugins";
 
 const STACKS: Record<string, new (scope: Construct, id: string) => TerraformStack> = {
   "small-cluster": SmallCluster,

@@ -22,7 +22,7 @@ import {
   ZooKeeperEnsemble,
 } from "../../../lib";
 import { Synthesized } from "../cluster";
-import { emptyStack, newHosts } from "../hosts";
+import { emptyStack, newHosts } from "../stacks/hosts";
 
 const download = (name: string) => ({ url: `https://files.example.com/${name}.tar.gz`, sha256: "1".repeat(64) });
 

@@ -14,7 +14,7 @@ import {
   ZooKeeperPackages,
 } from "../../../lib";
 import { newNetwork, newStack } from "../cluster";
-import { emptyStack, newHosts } from "../hosts";
+import { emptyStack, newHosts } from "../stacks/hosts";
 
 const key = RepositoryKey.fromUrl("https://mirror.example.com/mesos/key.asc");
 const apt = { repository: PackageRepository.apt({ uri: "https://mirror.example.com/mesos/ubuntu", key }) };

@@ -26,7 +26,7 @@ import {
 import { DEFAULT_LOCK_FILE } from "../../../lib/contracts/software/lock-file";
 import { pluginLockFor } from "../../fakes/vendors/update-center";
 import { newNetwork, newStack, Synthesized, warnings } from "../cluster";
-import { savedDirectory } from "../user-files";
+import { savedDirectory } from "../inputs/user-files";
 import { GIVEN, runnable } from "./compile";
 import { Snippet, takes } from "./snippets";
 

@@ -12,8 +12,8 @@ import { resolveZooKeeper, ZooKeeperModel } from "../../../lib/zookeeper/zookeep
 import { zooKeeperRole } from "../../../lib/zookeeper/zookeeper-role";
 import { writeSecretFiles } from "../../fakes/secrets/write-secret-files";
 import { eventually } from "../eventually";
+import { settingsOf } from "../formats/unit-file";
 import { missingTools } from "../tools";
-import { settingsOf } from "../unit-file";
 
 /** A server that runs for seconds gains nothing from the optimizing compiler or from parallel garbage collection. */
 const SHORT_LIFE = "-XX:TieredStopAtLevel=1 -XX:ActiveProcessorCount=1";

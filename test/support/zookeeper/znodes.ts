@@ -4,7 +4,7 @@ import { AddressInfo, connect, createServer } from "net";
 import { dirname } from "path";
 import { promisify } from "util";
 import { PROGRAMS } from "../../../lib/bundler/program";
-import { pythonPath } from "../pythons";
+import { pythonPath } from "../programs/pythons";
 import { CLIENT_PORT } from "./members";
 
 /** Runs Python statements that have a `session` with a real server, and returns their output. */

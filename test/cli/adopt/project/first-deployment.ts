@@ -4,8 +4,8 @@ import { JsonObject } from "../../../../cli/commands/adopt/inventory";
 import { PROGRAMS } from "../../../../lib/bundler/program";
 import { KEEP_VALUE } from "../../../../lib/workloads/kept-values";
 import { Synthesized } from "../../../support/cluster";
-import { pythonPath } from "../../../support/pythons";
-import { scriptIn } from "../../../support/run-step";
+import { pythonPath } from "../../../support/programs/pythons";
+import { scriptIn } from "../../../support/steps/run-step";
 import { Generated } from "./generated";
 
 const COMPARE = `

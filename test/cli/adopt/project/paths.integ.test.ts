@@ -1,7 +1,7 @@
 import { chmodSync } from "node:fs";
 import { FakeHost } from "../../../fakes/adopt/fake-host";
 import { DaemonSpec } from "../../../fakes/adopt/layouts";
-import { settingsOf } from "../../../support/unit-file";
+import { settingsOf } from "../../../support/formats/unit-file";
 import { generated } from "./generated";
 import { inventory, zooKeeper } from "./inventories";
 import { adoptedFrom, AGENT, FIRST, MASTER, URL } from "./one-machine";

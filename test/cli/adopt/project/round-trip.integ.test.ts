@@ -8,8 +8,8 @@ import { toBaseUnit } from "../../../../lib/settings/amounts";
 import ZOOKEEPER from "../../../../lib/zookeeper/catalogue.json";
 import { addDaemon, DaemonSpec, emptyMachine, inventoryFrom, LAYOUTS, SERVICES } from "../../../fakes/adopt/layouts";
 import { StartedDaemon, WrittenMachine } from "../../../fakes/adopt/written-machine";
+import { settingsOf } from "../../../support/formats/unit-file";
 import { temporaryFolder } from "../../../support/tools";
-import { settingsOf } from "../../../support/unit-file";
 import { generated } from "./generated";
 
 /** More rounds find rarer cases: `ROUNDS=100 SEED=7 npx jest round-trip`. */

@@ -3,8 +3,8 @@ import { once } from "events";
 import { mkdirSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from "fs";
 import { join, relative } from "path";
 import { text } from "stream/consumers";
-import { built } from "../../../support/build";
-import { Terraform } from "../../../support/terraform";
+import { built } from "../../../support/package/build";
+import { Terraform } from "../../../support/terraform/terraform";
 import { output } from "../../../support/tools";
 
 const ROOT = join(__dirname, "../../../..");

@@ -3,7 +3,7 @@ import { execFile } from "child_process";
 import { join } from "path";
 import { promisify } from "util";
 import { FakeDownloads } from "../../../fakes/vendors/fake-downloads";
-import { installAwsCli } from "../../../support/aws-cli";
+import { installAwsCli } from "../../../support/aws/aws-cli";
 import { describeWithTerraform } from "../../../support/embedded-aws";
 import { eventually } from "../../../support/eventually";
 import { describeMachines, Machine, vendorRepository } from "../../../support/machine";

@@ -3,7 +3,7 @@ import { DCOS_INSTALLER } from "../../../../lib/packages/dcos-installer";
 import { TRAEFIK_2 } from "../../../../lib/traefik/daemon/traefik-binary";
 import { sha256 } from "../../../cli/vendor-stack";
 import { EXPIRED_ON } from "../../../fakes/vendors/vendor-key";
-import { realTraefikRelease } from "../../../support/real-traefik";
+import { realTraefikRelease } from "../../../support/services/real-traefik";
 import { JENKINS_PASSWORD } from "./programs";
 import { User } from "./user";
 

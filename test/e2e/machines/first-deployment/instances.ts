@@ -9,7 +9,7 @@ import { INTERNET } from "../../../support/machine/internet";
 import { AppliedResource } from "../../../support/plan/plan";
 import { appliedRoles } from "../../../support/plan/planned-roles";
 import { appliedVpc } from "../../../support/plan/planned-vpc";
-import { Terraform } from "../../../support/terraform";
+import { Terraform } from "../../../support/terraform/terraform";
 import { partsOf } from "../operator";
 
 export interface Surroundings {

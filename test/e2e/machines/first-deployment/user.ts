@@ -10,12 +10,12 @@ import { addUbuntuJava, VENDOR_HOSTS } from "../../../fakes/vendors/default-addr
 import { FakeDownloads } from "../../../fakes/vendors/fake-downloads";
 import { VendorKey } from "../../../fakes/vendors/vendor-key";
 import { VendorServers } from "../../../fakes/vendors/vendor-servers";
-import { bundledEarlyCheck } from "../../../support/bundled-command";
-import { newCertificate } from "../../../support/certificate";
+import { newCertificate } from "../../../support/keys/certificate";
 import { Bench, buildPackagesLayer } from "../../../support/machine";
-import { Project } from "../../../support/project";
+import { bundledEarlyCheck } from "../../../support/package/bundled-command";
+import { Project } from "../../../support/projects/project";
 import { synthesizeIn } from "../../../support/snippets/run";
-import { Terraform } from "../../../support/terraform";
+import { Terraform } from "../../../support/terraform/terraform";
 import { Instances } from "./instances";
 import { JENKINS_PASSWORD, STACK_NAME } from "./programs";
 import { runCommand } from "./run-command";

@@ -8,7 +8,7 @@ import { daemonScript, FakeDownloads } from "../../../fakes/vendors/fake-downloa
 import { fakeInstaller } from "../../../fakes/vendors/fake-installer";
 import { VendorKey } from "../../../fakes/vendors/vendor-key";
 import { VendorServers } from "../../../fakes/vendors/vendor-servers";
-import { realTraefikRelease } from "../../../support/real-traefik";
+import { realTraefikRelease } from "../../../support/services/real-traefik";
 
 /**
  * Serves software that passes its health checks at the library's default addresses. Traefik 2 is real, and Jenkins only answers. MESOS_DEBS and

@@ -5,9 +5,9 @@ import type { Status } from "../../../../cli/commands/status/status";
 import { Ended, Shell } from "../../../../scripts/acceptance-app/shell";
 import { CdkCli } from "../../../../scripts/demo-app/cdk-cli";
 import { terraformEnvironment } from "../../../../scripts/embedded-aws/terraform-environment";
-import { built } from "../../../support/build";
-import { README_NODE, withNode } from "../../../support/node-versions";
-import { LESS_TO_COLLECT } from "../../../support/terraform";
+import { built } from "../../../support/package/build";
+import { README_NODE, withNode } from "../../../support/package/node-versions";
+import { LESS_TO_COLLECT } from "../../../support/terraform/terraform";
 import { copyPackages } from "./packages";
 
 /** With this variable, the project and its cluster stay in that folder, and the next run uses them again. */

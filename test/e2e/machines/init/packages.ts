@@ -6,7 +6,7 @@ import { condaPackage } from "../../../../scripts/embedded-aws/conda";
 import { daemonScript, FakeDownloads, JENKINS_POSTINST, JENKINS_UNIT } from "../../../fakes/vendors/fake-downloads";
 import { packFakeTelegraf } from "../../../fakes/vendors/fake-telegraf";
 import { mesosDebs } from "../../../support/machine/mesos-debs";
-import { realTraefikRelease } from "../../../support/real-traefik";
+import { realTraefikRelease } from "../../../support/services/real-traefik";
 
 /** Fills a folder for `local up --packages` with the software of a `MesosCluster`. Only Telegraf is a fake, because local alarms never fire. */
 export function copyPackages(folder: string): void {

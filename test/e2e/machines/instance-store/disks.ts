@@ -1,8 +1,8 @@
 import { chmodSync, mkdirSync, readFileSync, symlinkSync, writeFileSync } from "fs";
 import { dirname, join, resolve } from "path";
+import { savedDirectory } from "../../../support/inputs/user-files";
 import { Volume } from "../../../support/machine/vpc";
 import { output } from "../../../support/tools";
-import { savedDirectory } from "../../../support/user-files";
 
 const fake = (name: string) => readFileSync(resolve(__dirname, "../../../fakes/instance-store", name), "utf8");
 

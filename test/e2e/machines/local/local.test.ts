@@ -5,13 +5,13 @@ import { CdkCli } from "../../../../scripts/demo-app/cdk-cli";
 import { PROJECT } from "../../../../scripts/embedded-aws/folders";
 import { terraformEnvironment } from "../../../../scripts/embedded-aws/terraform-environment";
 import { eventually } from "../../../support/eventually";
+import { savedDirectory } from "../../../support/inputs/user-files";
 import { describeMachines, repacked } from "../../../support/machine";
 import { engine } from "../../../support/machine/container";
 import { localUp } from "../../../support/machine/local-up";
 import { mesosDebs } from "../../../support/machine/mesos-debs";
-import { Project } from "../../../support/project";
+import { Project } from "../../../support/projects/project";
 import { output } from "../../../support/tools";
-import { savedDirectory } from "../../../support/user-files";
 
 describeMachines("mesos-constructs local with a company's unchanged project", () => {
   jest.setTimeout(1_800_000);

@@ -3,7 +3,7 @@ import { dirname, join } from "path";
 import { connect, trust } from "../../../fakes/secrets/aws-on-bench";
 import { FakeAws } from "../../../fakes/secrets/fake-aws";
 import { FakeDownloads } from "../../../fakes/vendors/fake-downloads";
-import { generateSecrets } from "../../../support/generate-secrets";
+import { generateSecrets } from "../../../support/aws/generate-secrets";
 import { VendorRepository, vendorRepository } from "../../../support/machine";
 import { appliedRoles } from "../../../support/plan/planned-roles";
 import { awsCertificate } from "../closed-cluster";

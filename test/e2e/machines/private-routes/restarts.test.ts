@@ -21,7 +21,7 @@ import { eventually } from "../../../support/eventually";
 import { describeMachines, vendorRepository } from "../../../support/machine";
 import { INTERNET } from "../../../support/machine/internet";
 import { spawnTied } from "../../../support/machine/process";
-import { realTraefikRelease } from "../../../support/real-traefik";
+import { realTraefikRelease } from "../../../support/services/real-traefik";
 import { printFigure } from "../figures";
 import { RunningCluster, SshAccess } from "../running-cluster";
 

@@ -6,13 +6,13 @@ import { CdkCli } from "../../../../scripts/demo-app/cdk-cli";
 import { PROJECT } from "../../../../scripts/embedded-aws/folders";
 import { terraformEnvironment } from "../../../../scripts/embedded-aws/terraform-environment";
 import { eventually } from "../../../support/eventually";
+import { savedDirectory } from "../../../support/inputs/user-files";
 import { describeMachines, Machine } from "../../../support/machine";
 import { localUp } from "../../../support/machine/local-up";
 import { mesosDebs } from "../../../support/machine/mesos-debs";
-import { Project } from "../../../support/project";
-import { LESS_TO_COLLECT } from "../../../support/terraform";
+import { Project } from "../../../support/projects/project";
+import { LESS_TO_COLLECT } from "../../../support/terraform/terraform";
 import { output } from "../../../support/tools";
-import { savedDirectory } from "../../../support/user-files";
 import { printFigure } from "../figures";
 import { Watcher, writeToZooKeeper, Written } from "../watchers";
 

@@ -4,12 +4,12 @@ import { delimiter, join } from "path";
 import { setTimeout } from "timers/promises";
 import { PROJECT } from "../../../../scripts/embedded-aws/folders";
 import { pythonWithMoto } from "../../../../scripts/embedded-aws/python";
-import { AcceptanceRun } from "../../../support/acceptance";
-import { installAwsCli } from "../../../support/aws-cli";
+import { installAwsCli } from "../../../support/aws/aws-cli";
 import { describeWithAws } from "../../../support/embedded-aws";
 import { eventually } from "../../../support/eventually";
-import { README_NODE, withNode } from "../../../support/node-versions";
-import { LESS_TO_COLLECT } from "../../../support/terraform";
+import { README_NODE, withNode } from "../../../support/package/node-versions";
+import { AcceptanceRun } from "../../../support/projects/acceptance";
+import { LESS_TO_COLLECT } from "../../../support/terraform/terraform";
 import { temporaryFolder } from "../../../support/tools";
 
 const ACCOUNT = "123456789012";

@@ -3,7 +3,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { PlanJson } from "../../../../cli/cluster/plan";
 import { EmbeddedAws } from "../../../../scripts/embedded-aws/embedded-aws";
-import { Terraform } from "../../../support/terraform";
+import { Terraform } from "../../../support/terraform/terraform";
 import { Program, PUBLIC_ZONE_ID } from "./program";
 import { LeanStack, synthesize } from "./synthesis";
 

@@ -4,7 +4,7 @@ import { asText } from "../../../../cli/commands/review/output/formats";
 import { layoutOf } from "../../../../cli/commands/review/output/layout";
 import { reviewOf, risksOf } from "../../../../cli/commands/review/review";
 import { isOfRecord } from "../../../../lib/contracts/stack/record-name";
-import { accepting } from "../../../support/consent";
+import { accepting } from "../../../support/steps/consent";
 import { CONSENT, FORMER_PATH, formerPathsIn, remediesFor, Remedy } from "./advice";
 import { Deployment } from "./deployment";
 import { riskyDifference } from "./difference";

@@ -4,8 +4,8 @@ import { join } from "node:path";
 import { TerraformStack } from "cdktf";
 import { EmbeddedAws } from "../../../../scripts/embedded-aws/embedded-aws";
 import { Synthesized } from "../../../support/cluster";
-import { accepting } from "../../../support/consent";
-import { Terraform } from "../../../support/terraform";
+import { accepting } from "../../../support/steps/consent";
+import { Terraform } from "../../../support/terraform/terraform";
 
 /** What a refused plan tells the user. */
 export interface Refusal {

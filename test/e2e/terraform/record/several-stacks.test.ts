@@ -14,7 +14,7 @@ import {
 import { isOfRecord, RECORD_NAME } from "../../../../lib/contracts/stack/record-name";
 import { newNetwork, newStack } from "../../../support/cluster";
 import { describeWithAws } from "../../../support/embedded-aws";
-import { newHosts } from "../../../support/hosts";
+import { newHosts } from "../../../support/stacks/hosts";
 import { DeployedStack } from "./deployed-stack";
 
 interface NetworkEdit {

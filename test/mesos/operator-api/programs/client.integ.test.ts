@@ -4,9 +4,9 @@ import { join } from "path";
 import { Secret } from "../../../../lib";
 import { FakeAgent } from "../../../fakes/mesos/fake-agent";
 import { FakeMesos } from "../../../fakes/mesos/fake-mesos";
-import { certificateOf, newAuthority } from "../../../support/certificate";
-import { PYTHONS } from "../../../support/pythons";
-import { partsOf, runLocally } from "../../../support/setting-scripts";
+import { certificateOf, newAuthority } from "../../../support/keys/certificate";
+import { PYTHONS } from "../../../support/programs/pythons";
+import { partsOf, runLocally } from "../../../support/steps/setting-scripts";
 import { weightScripts } from "../masters-with-access";
 
 const OPERATOR = { principal: "operator", secret: Secret.fromParameter("/mesos/operator") };

@@ -1,8 +1,8 @@
 import { Duration, MesosResources, ReconfigurationPolicy } from "../../../../lib";
 import { DrainingMaster, ListedAgent, temporaryDrain, withVolume } from "../../../fakes/mesos/draining-master";
-import { AGENT, DOMAIN, FIRST, FLAGS, OLD, OTHER_PORT, SECOND, stepsOf, THIRD, ZONES } from "../../../support/drain-steps";
-import { PYTHONS } from "../../../support/pythons";
-import { partsOf, runLocally } from "../../../support/setting-scripts";
+import { PYTHONS } from "../../../support/programs/pythons";
+import { AGENT, DOMAIN, FIRST, FLAGS, OLD, OTHER_PORT, SECOND, stepsOf, THIRD, ZONES } from "../../../support/steps/drain-steps";
+import { partsOf, runLocally } from "../../../support/steps/setting-scripts";
 
 const REASON = "port 5051 -> 5052";
 

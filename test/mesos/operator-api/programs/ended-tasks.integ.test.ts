@@ -5,9 +5,9 @@ import { TerraformVariable } from "cdktf";
 import { CniNetwork, DockerEngine, MachineDefaults, MesosAgentPoolProps } from "../../../../lib";
 import { DrainingMaster } from "../../../fakes/mesos/draining-master";
 import { newStack } from "../../../support/cluster";
-import { AGENT, FIRST, FLAGS, OTHER_PORT, SECOND, stepsOf } from "../../../support/drain-steps";
-import { PYTHONS } from "../../../support/pythons";
-import { runLocally } from "../../../support/setting-scripts";
+import { PYTHONS } from "../../../support/programs/pythons";
+import { AGENT, FIRST, FLAGS, OTHER_PORT, SECOND, stepsOf } from "../../../support/steps/drain-steps";
+import { runLocally } from "../../../support/steps/setting-scripts";
 
 type Steps = ReturnType<typeof stepsOf>;
 

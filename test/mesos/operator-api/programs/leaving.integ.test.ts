@@ -7,8 +7,8 @@ import { agentsProgram } from "../../../../lib/contracts/programs/masters-progra
 import { scriptFor } from "../../../../lib/contracts/programs/program-call";
 import { startMastersMarathon } from "../../../fakes/marathon/masters-marathon";
 import { DrainingMaster, withVolume } from "../../../fakes/mesos/draining-master";
-import { PYTHONS } from "../../../support/pythons";
-import { runLocally } from "../../../support/setting-scripts";
+import { PYTHONS } from "../../../support/programs/pythons";
+import { runLocally } from "../../../support/steps/setting-scripts";
 
 const host = (number: number) => `agents-000${number}.invalid`;
 const address = (number: number) => `10.0.0.${number}`;

@@ -3,9 +3,9 @@ import { tmpdir } from "os";
 import { join } from "path";
 import { agentsProgram } from "../../../../lib/contracts/programs/masters-programs";
 import { DrainingMaster, ListedAgent, temporaryDrain } from "../../../fakes/mesos/draining-master";
-import { AGENT, FIRST, OTHER_PORT, SECOND, stepsOf } from "../../../support/drain-steps";
-import { PYTHONS } from "../../../support/pythons";
-import { partsOf, runLocally } from "../../../support/setting-scripts";
+import { PYTHONS } from "../../../support/programs/pythons";
+import { AGENT, FIRST, OTHER_PORT, SECOND, stepsOf } from "../../../support/steps/drain-steps";
+import { partsOf, runLocally } from "../../../support/steps/setting-scripts";
 
 const { drain, undrain } = stepsOf(OTHER_PORT);
 const recordOperator = drain.replace(partsOf(drain).program, () => agentsProgram("record_operator").trimEnd());

@@ -4,9 +4,9 @@ import { join } from "path";
 import { Duration, MachineAccess } from "../../../../lib";
 import { startMastersMarathon } from "../../../fakes/marathon/masters-marathon";
 import { DrainingMaster, withVolume } from "../../../fakes/mesos/draining-master";
-import { AGENT, FIRST, OLD, OTHER_PORT, SECOND, stepsOf, THIRD } from "../../../support/drain-steps";
-import { PYTHONS } from "../../../support/pythons";
-import { partsOf, runLocally } from "../../../support/setting-scripts";
+import { PYTHONS } from "../../../support/programs/pythons";
+import { AGENT, FIRST, OLD, OTHER_PORT, SECOND, stepsOf, THIRD } from "../../../support/steps/drain-steps";
+import { partsOf, runLocally } from "../../../support/steps/setting-scripts";
 
 type Task = ReturnType<typeof task>;
 

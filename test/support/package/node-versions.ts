@@ -1,0 +1,14 @@
+import { delimiter, join } from "path";
+import { condaPackage } from "../../../scripts/embedded-aws/conda";
+
+/** The oldest and the newest supported version of Node.js. */
+export const OLDEST_NODE = "20.9.0";
+export const NEWEST_NODE = "26.10.0";
+
+/** The version that the README names. */
+export const README_NODE = "22.19.0";
+
+/** Variables that select a version of Node.js, with its npm. */
+export function withNode(version: string): NodeJS.ProcessEnv {
+  return { PATH: `${join(condaPackage("nodejs", version), "bin")}${delimiter}${process.env.PATH}` };
+}

@@ -1,0 +1,79 @@
+import { gzipSync } from "node:zlib";
+import { TerraformStack } from "cdktf";
+import { MesosTeam, MesosTeamProps } from "../../../lib";
+import { pythonProgram } from "../../../lib/bundler/program";
+import { TeamShare } from "../../../lib/contracts/teams/share";
+import { newCluster } from "../../cluster/clusters";
+import { Synthesized } from "../cluster";
+import { runEach } from "../programs/run-each";
+
+export const SECRETS = "arn:aws:secretsmanager:eu-west-1:123456789012:secret:";
+
+/** A cluster, and a function that adds teams to it. */
+export function clusterForTeams() {
+  const publicHttps = { domainName: "example.com", hostedZoneId: "Z0123456789ABC" };
+  const { stack, cluster } = newCluster({ taskLogs: {}, metronome: {}, traefik: { publicHttps } });
+  const { marathon, metronome, traefik } = cluster;
+  const addTeam = (id: string, props: Partial<MesosTeamProps> = {}) =>
+    new MesosTeam(stack, id, { clusterName: "prod", marathon, metronome, traefik, ...props });
+  return { stack, cluster, addTeam };
+}
+
+export const SHOP = {
+  hosts: ["shop.corp", "*.shop.corp"],
+  publicHosts: ["shop.example.com"],
+  secrets: { parameterPaths: ["/apps/shop"], secretArnPrefixes: [`${SECRETS}shop/`] },
+};
+
+/** A team's document, with the type of each referenced resource in place of its value. */
+export function documentOf(stack: TerraformStack, team = "Shop") {
+  const { content } = Synthesized.of(stack).resource("aws_ssm_document", `${team}/team-document`);
+  const document = JSON.parse(String(content).replace(/\$\{[^}]*?(aws_\w+)[^}]*\}/g, "$1"));
+  const lines: string[] = document.mainSteps[0].inputs.runCommand;
+  const script = lines.join("\n");
+  const share: TeamShare = JSON.parse(script.split(/INPUT'?\n/)[1]).share;
+  return { script, share, parameters: document.parameters };
+}
+
+/** The share of `SHOP`, with the role `api`. */
+export function shopShare(): TeamShare {
+  const { stack, addTeam } = clusterForTeams();
+  addTeam("Shop", SHOP).addTaskRole("api");
+  return documentOf(stack).share;
+}
+
+export const encoded = (request: object | string) =>
+  gzipSync(typeof request === "string" ? request : JSON.stringify(request)).toString("base64");
+
+export function applicationRequest(fields: object = {}, options: object = {}) {
+  const container = { type: "DOCKER", docker: { image: "shop:1" }, portMappings: [{ containerPort: 80, hostPort: 0 }] };
+  const definition = { id: "/shop/api", instances: 2, container, networks: [{ mode: "container/bridge" }], ...fields };
+  return { action: "deploy-application", id: definition.id, seconds: 300, definition, ...options };
+}
+
+export function jobRequest(fields: object = {}, options: object = {}) {
+  const run = { cpus: 1, mem: 64, disk: 0, docker: { image: "shop:1" }, networks: [{ mode: "container/bridge" }], ...fields };
+  return { action: "deploy-job", id: "shop.report", seconds: 300, job: { id: "shop.report", run }, ...options };
+}
+
+const PRINT_VERDICTS = `
+given = read_input()
+for encoded in given["requests"]:
+    try:
+        asked = decode_request(encoded)
+        check_request(given["share"], asked)
+        log(json.dumps({"input": program_input(given["share"], asked)}))
+    except Refused as refusal:
+        log(json.dumps({"refusal": "%s" % refusal}))
+`;
+
+/** For each encoded request, its refusal, or the input that the deploying program would get. This makes no call. */
+export async function verdictsOf(python: string, share: TeamShare, requests: readonly string[]) {
+  const program = pythonProgram("team.release").replace(/^if __name__[^]*/m, PRINT_VERDICTS);
+  const [{ stdout, stderr, status }] = await runEach(python, program, [{ input: JSON.stringify({ share, requests }) }]);
+  expect({ status, stderr }).toEqual({ status: 0, stderr: "" });
+  return stdout
+    .trimEnd()
+    .split("\n")
+    .map((line): { refusal?: string; input?: object } => JSON.parse(line));
+}
