@@ -1,6 +1,6 @@
 import { Construct } from "constructs";
 import { warn } from "../core/warnings";
-import { MarathonHealthCheck } from "../marathon";
+import { isHttpCheck } from "../marathon/applications/workload";
 import type { ClusterApplicationOptions } from "./cluster-application";
 
 export function defaultInstances(options: ClusterApplicationOptions): number {
@@ -29,8 +29,4 @@ function isStatelessWebService(options: ClusterApplicationOptions): boolean {
 function limitsPlacement({ constraints = [], container, requirePorts = false }: ClusterApplicationOptions): boolean {
   const hasFixedPort = requirePorts || (container?.portMappings ?? []).some(({ hostPort = 0 }) => hostPort !== 0);
   return hasFixedPort || constraints.length > 0;
-}
-
-function isHttpCheck({ protocol, command }: MarathonHealthCheck): boolean {
-  return protocol?.includes("HTTP") ?? command === undefined;
 }

@@ -110,7 +110,8 @@ export function isUnroutedDatabase(application: Workload): boolean {
   return hasPersistentVolume(application) && routes === undefined && hasHttpCheck !== true && !hasProxyLabels;
 }
 
-function isHttpCheck({ protocol, command }: { readonly protocol?: string; readonly command?: string }): boolean {
+/** Whether a health check or a readiness check sends HTTP requests. */
+export function isHttpCheck({ protocol, command }: { readonly protocol?: string; readonly command?: string }): boolean {
   return protocol === undefined ? command === undefined : protocol.includes("HTTP");
 }
 

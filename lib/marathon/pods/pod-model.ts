@@ -11,7 +11,7 @@ import { MarathonNetwork } from "../applications/network";
 import { Workload } from "../applications/workload";
 import { checkKind, constraintOf } from "../files/application-file";
 import type { MarathonApi } from "../marathon-api";
-import { isPinnedByHostname } from "../volumes/keeps-data";
+import { namesItsHosts } from "../volumes/keeps-data";
 import type { MarathonPodProps } from "./marathon-pod";
 import { POD_CATALOGUE } from "./pod-catalogue";
 import { checkPodRules } from "./pod-rules";
@@ -103,7 +103,7 @@ function podWorkload(
     resources: { cpus: total("cpus"), mem: total("mem"), disk: total("disk"), gpus: total("gpus") },
     constraints,
     pool,
-    keepsData: persistent.length > 0 || (hasHostVolume && isPinnedByHostname({ constraints, pool })),
+    keepsData: persistent.length > 0 || (hasHostVolume && namesItsHosts({ constraints, pool })),
     ports: containers.flatMap(({ endpoints = [] }) => endpoints.flatMap(({ hostPort }: FileJson) => hostPort || [])),
     cniNetworks: cniNetworksOf(networksOf(file, MarathonNetwork, pod.networks, options.defaultNetworkName) ?? [], bridgeName),
     volumes: persistent,

@@ -14,11 +14,15 @@ export function hasLastingVolume({ volumes = [] }: MarathonContainer = {}): bool
 
 export function keepsDataOnAgent({ container, constraints, pool }: MarathonApplicationOptions): boolean {
   const writes = container?.volumes?.some(({ hostPath, mode = "RW" }) => hostPath?.startsWith("/") && mode === "RW") === true;
-  return writes && isPinnedByHostname({ constraints, pool });
+  return writes && namesItsHosts({ constraints, pool });
 }
 
-/** A task that can run on any agent writes only logs or caches to its agent's folders. */
-export function isPinnedByHostname({ constraints = [], pool }: Pick<AgentRequirements, "constraints" | "pool">): boolean {
+/**
+ * Whether a task's own properties choose its machines. A task that can run on any agent writes only logs or caches to their folders.
+ *
+ * Unlike `isPinned()`, this counts no spare agents. Defaults need the answer before all pools exist.
+ */
+export function namesItsHosts({ constraints = [], pool }: Pick<AgentRequirements, "constraints" | "pool">): boolean {
   if (pool?._nodes?._machines.scaling === undefined && pool?._nodes?.fqdns.length === 1) {
     return true;
   }
