@@ -19,12 +19,12 @@ export function allUnits(machine: MachineConfig, secrets = renderSecrets(machine
 }
 
 /** Synthesis reads the files of a machine for its user data, its script, its triggers, and its description. */
-const filesByMachine = new WeakMap<MachineConfig, readonly MachineFile[]>();
+const filesCache = new WeakMap<MachineConfig, readonly MachineFile[]>();
 
 /** Every file of a machine, sorted by path: the files of the roles, and those for repositories, units, volumes, and secrets. */
 export function machineFiles(machine: MachineConfig): readonly MachineFile[] {
-  const files = filesByMachine.get(machine) ?? collectFiles(machine);
-  filesByMachine.set(machine, files);
+  const files = filesCache.get(machine) ?? collectFiles(machine);
+  filesCache.set(machine, files);
   return files;
 }
 
@@ -101,12 +101,12 @@ export function keyDownloads({ repositories, operatingSystem }: MachineConfig): 
 }
 
 /** Each step reads them for its script, its triggers, and its impact. */
-const triggersByMachine = new WeakMap<MachineConfig, Readonly<Record<string, string>>>();
+const triggersCache = new WeakMap<MachineConfig, Readonly<Record<string, string>>>();
 
 /** Everything on a machine by name, as plans show it. A difference here is a difference on the machine. */
 export function rolloutTriggers(machine: MachineConfig): Readonly<Record<string, string>> {
-  const triggers = triggersByMachine.get(machine) ?? collectTriggers(machine);
-  triggersByMachine.set(machine, triggers);
+  const triggers = triggersCache.get(machine) ?? collectTriggers(machine);
+  triggersCache.set(machine, triggers);
   return triggers;
 }
 

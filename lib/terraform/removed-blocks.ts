@@ -64,7 +64,7 @@ function chosenProgram({ node }: IConstruct): Program | undefined {
 }
 
 /** The output of `version` for each command. */
-const versions = new Map<string, string>();
+const versionCache = new Map<string, string>();
 
 function installedCommand(): string {
   return process.env.TERRAFORM_BINARY_NAME ?? "terraform";
@@ -72,8 +72,8 @@ function installedCommand(): string {
 
 function programOf(command: string): Program | undefined {
   const ask = () => spawnSync(command, ["version"], { encoding: "utf8", env: { ...process.env, CHECKPOINT_DISABLE: "1" } });
-  const output = versions.get(command) ?? ask().stdout ?? "";
-  versions.set(command, output);
+  const output = versionCache.get(command) ?? ask().stdout ?? "";
+  versionCache.set(command, output);
   return parse(output);
 }
 

@@ -89,7 +89,7 @@ function count(
 }
 
 /** Each application asks several times, and a pool can have thousands of machines. */
-const zonesOfPools = new WeakMap<IMesosAgentPool, readonly string[]>();
+const zonesCache = new WeakMap<IMesosAgentPool, readonly string[]>();
 
 /** The zones of the selected machines of a new deployment. */
 function zonesInUse(agents: Agents): readonly string[] {
@@ -98,8 +98,8 @@ function zonesInUse(agents: Agents): readonly string[] {
     return plannedMachines(agents).flatMap(({ zone }) => zone ?? []);
   }
 
-  const all = zonesOfPools.get(pool) ?? [...new Set(plannedZones(pool._nodes))];
-  zonesOfPools.set(pool, all);
+  const all = zonesCache.get(pool) ?? [...new Set(plannedZones(pool._nodes))];
+  zonesCache.set(pool, all);
   return all.filter((zone) => zones?.includes(zone) !== false);
 }
 

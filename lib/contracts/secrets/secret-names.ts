@@ -6,11 +6,11 @@ import { PROGRAMS } from "../../bundler/program";
 /** Encoded data can look like a long name. */
 const MAX_NAME = 100;
 
-const patterns = new Map<string, RegExp>();
+const patternCache = new Map<string, RegExp>();
 
 /** Reads a constant of the form `NAME = re.compile(...)`, which has one raw string on each line. */
 function pattern(name: "SECRET_WORD" | "DESCRIBING_WORD" | "SECRET_PART"): RegExp {
-  const known = patterns.get(name);
+  const known = patternCache.get(name);
   if (known !== undefined) {
     return known;
   }
@@ -20,7 +20,7 @@ function pattern(name: "SECRET_WORD" | "DESCRIBING_WORD" | "SECRET_PART"): RegEx
     throw new Error(`programs/shared/hiding.py must define ${name} with one raw string on each line`);
   }
   const found = new RegExp(strings.replace(/\s+r"(.*)"/g, "$1"));
-  patterns.set(name, found);
+  patternCache.set(name, found);
   return found;
 }
 

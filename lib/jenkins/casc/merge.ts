@@ -51,13 +51,13 @@ export interface ExpandedEntry extends YamlEntry {
   readonly replaces?: ExpandedEntry;
 }
 
-const expansions = new WeakMap<YamlMapping, readonly ExpandedEntry[]>();
+const expansionCache = new WeakMap<YamlMapping, readonly ExpandedEntry[]>();
 
 /** Expands `<<`, after all files are merged. Unlike in standard YAML, the last entry with a key always wins. */
 export function expandedEntries(mapping: YamlMapping): readonly ExpandedEntry[] {
-  if (!expansions.has(mapping)) {
+  if (!expansionCache.has(mapping)) {
     // A mapping can inherit from itself.
-    expansions.set(mapping, []);
+    expansionCache.set(mapping, []);
 
     const entries = new Map<string, ExpandedEntry>();
     for (const entry of mapping.entries) {
@@ -67,9 +67,9 @@ export function expandedEntries(mapping: YamlMapping): readonly ExpandedEntry[] 
         : [entry];
       added.forEach(({ key, value }) => entries.set(key.text, { key, value, isInherited, replaces: entries.get(key.text) }));
     }
-    expansions.set(mapping, [...entries.values()]);
+    expansionCache.set(mapping, [...entries.values()]);
   }
-  return expansions.get(mapping) ?? [];
+  return expansionCache.get(mapping) ?? [];
 }
 
 /** The nodes that an entry with the key `<<` names. */

@@ -26,12 +26,12 @@ export const ACTIONS: readonly AclAction[] = actions;
 
 const PATHS: ReadonlyArray<Availability & { readonly path: string }> = paths;
 
-let byProperty: ReadonlyMap<string, AclAction> | undefined;
+let actionCache: ReadonlyMap<string, AclAction> | undefined;
 
 /** The action that a property of `MesosAcls` sets. */
 export function actionOf(property: string): AclAction | undefined {
-  byProperty ??= new Map(ACTIONS.map((action) => [propertyOf(action.name), action]));
-  return byProperty.get(property);
+  actionCache ??= new Map(ACTIONS.map((action) => [propertyOf(action.name), action]));
+  return actionCache.get(property);
 }
 
 /** The property for an action or object: its name in camel case. jsii rejects names that start with "get". */

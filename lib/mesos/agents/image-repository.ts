@@ -44,12 +44,12 @@ export function declaredRepository(url: string): DeclaredRepository {
 }
 
 /** A cache of the repositories that searches have passed, by their IDs in Terraform. */
-const SEEN = new WeakMap<TerraformStack, Map<string, RepositoryElement>>();
+const repositoryCache = new WeakMap<TerraformStack, Map<string, RepositoryElement>>();
 
 /** Begins with the newest constructs, so that a repository for each application does not cost a walk through the whole stack. */
 function findRepository(stack: TerraformStack, id: string): RepositoryElement | undefined {
-  const seen = SEEN.get(stack) ?? new Map<string, RepositoryElement>();
-  SEEN.set(stack, seen);
+  const seen = repositoryCache.get(stack) ?? new Map<string, RepositoryElement>();
+  repositoryCache.set(stack, seen);
 
   const pending: IConstruct[] = [stack];
   while (!seen.has(id) && pending.length > 0) {

@@ -25,16 +25,16 @@ export function mesosVersion(build: MesosBuild): string {
 }
 
 /** The catalogues ask about the same few versions hundreds of times, and parsing versions is slow. */
-const ANSWERS = new Map<string, boolean>();
+const answerCache = new Map<string, boolean>();
 
 /** Whether the packages have what a version of Mesos introduced. */
 export function isAtLeast(build: MesosBuild, since: string): boolean {
   const question = `${build.distribution} ${build.version} ${since}`;
-  let answer = ANSWERS.get(question);
+  let answer = answerCache.get(question);
   if (answer === undefined) {
     const version = mesosVersion(build);
     answer = gte(build.distribution === "clusterd" && lt(version, HEAD) ? HEAD : version, since);
-    ANSWERS.set(question, answer);
+    answerCache.set(question, answer);
   }
   return answer;
 }

@@ -9,7 +9,7 @@ export const ANY_EC2_NAME = "ip-.*";
 /** One such name, with or without its domain. */
 export const EC2_NAME = /^ip(-\d+){4}(\.(ec2|[a-z\d-]+\.compute)\.internal)?$/;
 
-const known = new WeakMap<INodes, readonly string[]>();
+const fqdnsCache = new WeakMap<INodes, readonly string[]>();
 
 /** The name for each address in the subnets of an Auto Scaling group. Undefined if the subnets or the region are known only after apply. */
 export function possibleFqdns(nodes: INodes): readonly string[] | undefined {
@@ -19,8 +19,8 @@ export function possibleFqdns(nodes: INodes): readonly string[] | undefined {
   if (blocks === undefined || [domain, ...blocks].some(isUnresolved)) {
     return undefined;
   }
-  const fqdns = known.get(nodes) ?? blocks.flatMap(hostnamesIn).map((hostname) => hostname + domain);
-  known.set(nodes, fqdns);
+  const fqdns = fqdnsCache.get(nodes) ?? blocks.flatMap(hostnamesIn).map((hostname) => hostname + domain);
+  fqdnsCache.set(nodes, fqdns);
   return fqdns;
 }
 

@@ -17,7 +17,7 @@ export function impactTriggers(impact: Impact): Record<string, string> {
 }
 
 /** Synthesis reads the triggers of a step several times. */
-const digests = new WeakMap<MachineConfig, ReadonlyArray<readonly [action: string, digest: string]>>();
+const digestsCache = new WeakMap<MachineConfig, ReadonlyArray<readonly [action: string, digest: string]>>();
 
 /**
  * The restarts of a rolling update. A plan also prints new triggers, as for a new machine, so the sentences name their condition.
@@ -26,7 +26,7 @@ const digests = new WeakMap<MachineConfig, ReadonlyArray<readonly [action: strin
  */
 export function restartImpact(machine: MachineConfig, machines: string): Impact {
   const known =
-    digests.get(machine) ?? serviceRestarts(machine).map(({ action, causes }) => [action, changeDigest(causes)] as const);
-  digests.set(machine, known);
+    digestsCache.get(machine) ?? serviceRestarts(machine).map(({ action, causes }) => [action, changeDigest(causes)] as const);
+  digestsCache.set(machine, known);
   return Object.fromEntries(known.map(([action, digest]) => [`a change ${action} on ${machines}`, digest]));
 }
