@@ -1,7 +1,8 @@
 import { Construct } from "constructs";
+import { AppMessages } from "./app-messages";
 import { ConfigurationError, ErrorDetails } from "./errors";
 import { useOriginsOf } from "./file-origins";
-import { WarningDetails, WarningId } from "./warning-ids";
+import { WarningDetails } from "./warning-ids";
 import { isAcknowledged, warn } from "./warnings";
 
 /** The results of a check. */
@@ -10,17 +11,15 @@ export interface Findings {
   readonly warnings?: ReadonlyArray<WarningDetails | undefined>;
 }
 
-const wordings = new WeakMap<Construct, (details: ErrorDetails) => ErrorDetails>();
-
 /** Changes the messages of all late checks of a construct, for example because the user has written it in JSON. */
 export function rewordFindings(scope: Construct, reword: (details: ErrorDetails) => ErrorDetails): void {
-  wordings.set(scope, reword);
+  AppMessages.of(scope).wordings.set(scope, reword);
 }
 
 /** Runs a check at the end of the synthesis, when all constructs exist. */
 export function checkLater(scope: Construct, check: () => Findings): void {
   const textOf = (details: ErrorDetails) =>
-    new ConfigurationError(scope.node.path, wordings.get(scope)?.(details) ?? details).text;
+    new ConfigurationError(scope.node.path, AppMessages.of(scope).wordings.get(scope)?.(details) ?? details).text;
   const validate = () => {
     useOriginsOf(scope);
     const { errors = [], warnings = [] } = check();
@@ -30,8 +29,6 @@ export function checkLater(scope: Construct, check: () => Findings): void {
   scope.node.addValidation({ validate });
 }
 
-const warned = new WeakMap<object, Set<WarningId>>();
-
 /**
  * Runs a check at the end of the synthesis. Of all constructs with the same subject, only the first one shows its warning.
  *
@@ -40,12 +37,9 @@ const warned = new WeakMap<object, Set<WarningId>>();
 export function warnOnce(scope: Construct, subject: object, check: () => WarningDetails | undefined): void {
   checkLater(scope, () => {
     const warning = check();
-    const shown = warned.get(subject) ?? new Set<WarningId>();
-    if (warning === undefined || shown.has(warning.id) || isAcknowledged(scope, warning.id)) {
+    if (warning === undefined || isAcknowledged(scope, warning.id)) {
       return {};
     }
-
-    warned.set(subject, shown.add(warning.id));
-    return { warnings: [warning] };
+    return AppMessages.of(scope).claimWarning(subject, warning.id) ? { warnings: [warning] } : {};
   });
 }

@@ -1,4 +1,4 @@
-import { markAsMistake } from "./error-output";
+import { Mistake, shortenOutputOf } from "./error-output";
 import { withOrigins } from "./file-origins";
 import { ANY_TOKEN, NUMBER_TOKEN } from "./tokens";
 
@@ -36,7 +36,7 @@ export interface ErrorDetails {
 const MAX_VALUE_LENGTH = 200;
 
 /** The error for every invalid input: `[construct path] property and constraint, got value; fix`. */
-export class ConfigurationError extends Error {
+export class ConfigurationError extends Mistake {
   /** Path of the construct, or name of the value class, with the invalid input. */
   public readonly path: string;
 
@@ -60,7 +60,7 @@ export class ConfigurationError extends Error {
     this.text = text;
     this.details = details;
     this.further = further;
-    markAsMistake(this);
+    shortenOutputOf(this);
   }
 }
 

@@ -1,3 +1,4 @@
+import { attach } from "./attach";
 import { escapeRegExp } from "./regular-expressions";
 
 /** A value that a construct read from a user's file. */
@@ -15,24 +16,31 @@ interface Owner {
   readonly node: { readonly path: string; readonly root: object };
 }
 
-/** By construct path, which is all that the pure checks know of their construct. */
-type Origins = Map<string, FileOrigin[]>;
+const STATE = Symbol("FileOrigins");
 
-/** Several apps of a process can have the same paths. */
-const BY_APP = new WeakMap<object, Origins>();
+/** The origins of an app's values. Several apps of a process can have the same paths. */
+class FileOrigins {
+  public static of({ node }: Owner): FileOrigins {
+    return attach(node.root, STATE, () => new FileOrigins());
+  }
 
-let current: Origins = new Map();
+  /** By construct path, which is all that the pure checks know of their construct. */
+  public readonly byPath = new Map<string, FileOrigin[]>();
+}
+
+// eslint-disable-next-line no-restricted-syntax -- Pure checks have no construct through which they could find their app.
+let current: FileOrigins | undefined;
 
 /** Makes the following errors use the files of this construct's app. Constructors, public methods, and late checks call this first. */
-export function useOriginsOf({ node: { root } }: Owner): void {
-  current = BY_APP.get(root) ?? new Map();
-  BY_APP.set(root, current);
+export function useOriginsOf(owner: Owner): void {
+  current = FileOrigins.of(owner);
 }
 
 /** Makes all later errors about a value of the construct name its file. */
 export function addOrigin(owner: Owner, origin: FileOrigin): void {
   useOriginsOf(owner);
-  current.set(owner.node.path, [...(current.get(owner.node.path) ?? []), origin]);
+  const { byPath } = FileOrigins.of(owner);
+  byPath.set(owner.node.path, [...(byPath.get(owner.node.path) ?? []), origin]);
 }
 
 /** Matches the names of a property, with or without an index. */
@@ -47,7 +55,7 @@ export function withOrigins(path: string, what: string, properties?: readonly st
   const words = what.split(" ").map((word) => word.replace(/[,;]$/, ""));
   const parents = path.split("/").map((_, index, parts) => parts.slice(0, index + 1).join("/"));
   const origins = [...new Set([...parents, ...words])]
-    .flatMap((each) => current.get(each) ?? [])
+    .flatMap((each) => current?.byPath.get(each) ?? [])
     .filter(({ where, mentions }) => subjects.some((subject) => mentions.test(subject)) && !`${path} ${what}`.includes(where));
 
   const renamed = origins.reduce((text, { mentions, name }) => (name === undefined ? text : text.replace(mentions, name)), what);

@@ -1,4 +1,5 @@
 import { Construct, IConstruct } from "constructs";
+import { attach } from "./attach";
 import { TerraformStack } from "./terraform";
 
 /** What `FormerPaths.add()` has declared about a construct, as lists of construct IDs. */
@@ -9,24 +10,31 @@ export interface FormerPath {
   readonly inStack: readonly string[];
 }
 
-/** The declarations of each app, by the current path. */
-const declarations = new WeakMap<IConstruct, Map<string, FormerPath>>();
+const STATE = Symbol("LastingPaths");
 
-const libraryConstructs = new WeakSet<IConstruct>();
+/** The former paths in all stacks of an app, and the constructs that they can cover. */
+class LastingPaths {
+  public static of(scope: IConstruct): LastingPaths {
+    return attach(scope.node.root, STATE, () => new LastingPaths());
+  }
 
-export function formerPathsIn({ node: { root } }: IConstruct): Map<string, FormerPath> {
-  const ofApp = declarations.get(root) ?? new Map<string, FormerPath>();
-  declarations.set(root, ofApp);
-  return ofApp;
+  /** By the current path. */
+  public readonly declared = new Map<string, FormerPath>();
+
+  public readonly libraryConstructs = new Set<IConstruct>();
+}
+
+export function formerPathsIn(scope: IConstruct): Map<string, FormerPath> {
+  return LastingPaths.of(scope).declared;
 }
 
 /** Lets a former path decide the Terraform addresses in a construct. Call it before the construct gets children. */
 export function markAsLibraryConstruct(construct: IConstruct): void {
-  libraryConstructs.add(construct);
+  LastingPaths.of(construct).libraryConstructs.add(construct);
 }
 
 export function isLibraryConstruct(construct: IConstruct): boolean {
-  return libraryConstructs.has(construct);
+  return LastingPaths.of(construct).libraryConstructs.has(construct);
 }
 
 /** The former path of a construct, by the nearest declaration around it. Undefined if there is none. */

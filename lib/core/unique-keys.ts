@@ -1,4 +1,5 @@
 import type { IConstruct } from "constructs";
+import { attach } from "./attach";
 
 /** The owner of a key, or of some numbers of it. */
 interface Registration {
@@ -7,8 +8,16 @@ interface Registration {
   readonly last: number;
 }
 
-/** Owners in each app by key. */
-const registrations = new WeakMap<IConstruct, Map<string, Registration[]>>();
+const STATE = Symbol("UniqueKeys");
+
+/** The names and numbers that only one construct of an app can have. */
+class UniqueKeys {
+  public static of(scope: IConstruct): UniqueKeys {
+    return attach(scope.node.root, STATE, () => new UniqueKeys());
+  }
+
+  public readonly held = new Map<string, Registration[]>();
+}
 
 /** Registers a key for a construct in its app. Returns the path of the construct that already has the key. */
 export function registerUnique(construct: IConstruct, ...key: string[]): string | undefined {
@@ -17,9 +26,8 @@ export function registerUnique(construct: IConstruct, ...key: string[]): string 
 
 /** Registers the numbers from `first` to `last` of a key. Returns the owner that already has one of them. */
 export function registerNumbers(construct: IConstruct, first: number, last: number, ...key: string[]): Registration | undefined {
-  const { root, path } = construct.node;
-  const held = registrations.get(root) ?? new Map<string, Registration[]>();
-  registrations.set(root, held);
+  const { path } = construct.node;
+  const { held } = UniqueKeys.of(construct);
   const name = JSON.stringify(key);
   const others = held.get(name) ?? [];
   const holder = others.find((other) => other.first <= last && first <= other.last);

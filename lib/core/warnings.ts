@@ -1,4 +1,5 @@
 import { IConstruct } from "constructs";
+import { AppMessages } from "./app-messages";
 import { ConfigurationError } from "./errors";
 import { suggest } from "./suggest";
 import { Annotations } from "./terraform";
@@ -7,8 +8,6 @@ import { Warning, WARNING_IDS, WarningId } from "./warning-ids";
 /** Types of a construct's metadata. cdktf prints only its own types. */
 export const WARNING = "@cdktf/warn";
 const ACKNOWLEDGED = "mesos-constructs:acknowledged";
-
-const acknowledged = new WeakMap<IConstruct, readonly string[]>();
 
 /**
  * Hides warnings of this library that you have read and accept, like `acknowledgeWarning()` of the AWS CDK.
@@ -42,7 +41,7 @@ export class Warnings {
         fix: similar === undefined ? 'use the text after "ack:" at the end of the warning' : `did you mean ${similar}?`,
       });
     }
-    acknowledged.set(scope, [...(acknowledged.get(scope) ?? []), id]);
+    AppMessages.of(scope).acknowledge(scope, id);
     // Constructs cannot remove metadata, so earlier warnings get a different type.
     scope.node
       .findAll()
@@ -67,7 +66,7 @@ export function warnAll(scope: IConstruct, warnings: readonly Warning[]): void {
 }
 
 export function isAcknowledged(scope: IConstruct, id: WarningId): boolean {
-  return scope.node.scopes.some((each) => acknowledged.get(each)?.includes(id));
+  return AppMessages.of(scope).isAcknowledged(scope, id);
 }
 
 /** The end of a warning's text. */

@@ -6,7 +6,7 @@ import { warn } from "../core/warnings";
 import { checkFrameworkRegistration } from "../mesos/acls/registration";
 import { IMesosMasters, IMesosAgentPool } from "../mesos/cluster";
 import { checkFrameworkRole, warnAboutOneSidedTls } from "../mesos/cluster-checks";
-import { CLUSTER_SERVICES } from "../mesos/cluster-services";
+import { ClusterServices } from "../mesos/cluster-services";
 import { warnAboutMachines } from "../mesos/machine-warnings";
 import { LibprocessTls } from "../mesos/security/libprocess-tls";
 import { MesosCredential } from "../mesos/security/mesos-credential";
@@ -73,7 +73,7 @@ export function registerFramework(scope: Construct, framework: FrameworkRegistra
   }
 
   warnAboutMachines(scope, framework.nodes, masters);
-  CLUSTER_SERVICES.add(masters, { construct: scope, nodes: framework.nodes, connections });
+  ClusterServices.of(masters).add({ construct: scope, nodes: framework.nodes, connections });
 
   const allow = (from: Connections, to: Connections, port: number, description: string, ruleScope = scope) =>
     ConnectionRule.between(ruleScope, { from, to, port: Port.tcp(port), description });

@@ -15,7 +15,7 @@ import { FrameworkApi, frameworkApi } from "../workloads/framework-api";
 import { MarathonCapabilities } from "./applications/application-model";
 import { ApplicationRegistry } from "./applications/application-registry";
 import { declaredIds } from "./applications/declared-ids";
-import { Proxy } from "./applications/proxies";
+import { Proxy, Routing } from "./applications/proxies";
 import { poolsWithoutZone } from "./applications/resilient-defaults";
 import { Workload } from "./applications/workload";
 import { groupCount, NEEDS_GROUP_COUNT, zoneCount } from "./applications/workload-checks";
@@ -38,6 +38,7 @@ export interface MarathonApi extends FrameworkApi, MarathonCapabilities {
   /** Whether its cluster is closed. */
   readonly isClosed: boolean;
   readonly proxies: Proxy[];
+  readonly routing: Routing;
   /** Undefined for an imported Marathon. */
   readonly zoneGuard?: ZoneGuard;
 }
@@ -128,8 +129,6 @@ function selectsAgents({ constraints = [], resources, role, acceptedResourceRole
   return hasSelector || Boolean(resources.gpus) || (role ?? acceptedResourceRoles) !== undefined;
 }
 
-const registries = new WeakMap<object, ApplicationRegistry>();
-
 /** @param keepsFeatures whether adopted hosts have features that `options` lacks */
 function apiOn(
   service: DeployingService,
@@ -145,8 +144,7 @@ function apiOn(
     removalArgs: (cleanup) => declaredIds(contents.declared, cleanup),
     removalReadsConsent: true,
   });
-  const contents = registries.get(api.identity) ?? new ApplicationRegistry();
-  registries.set(api.identity, contents);
+  const contents = ApplicationRegistry.of(api.identity);
   const features = api.isImported || keepsFeatures ? undefined : (options.enableFeatures ?? []);
   // An import cannot know which agents an application's constraints select.
   const zonesOf = api.isImported
@@ -164,6 +162,7 @@ function apiOn(
     principal,
     isClosed,
     proxies: [],
+    routing: new Routing(),
     bridgeName: options.mesosBridgeName,
     groupCount: (workload, field) =>
       satisfies(version, NEEDS_GROUP_COUNT)

@@ -11,7 +11,7 @@ import { addOutput, ConnectCommands } from "../nodes/component-outputs";
 import { INodes } from "../nodes/nodes";
 import { ReadinessProbe } from "../nodes/updates/readiness-probe";
 import { checkProperties } from "../properties/check-properties";
-import { CLUSTER_FRAMEWORKS } from "../workloads/cluster-frameworks";
+import { ClusterFrameworks } from "../workloads/cluster-frameworks";
 import { FrameworkMetrics } from "../workloads/framework-api";
 import { ImportedMarathon, MarathonApi, describeMarathonApi } from "./marathon-api";
 import { checkMarathonSettings } from "./marathon-model";
@@ -100,7 +100,7 @@ export class MarathonService extends Construct implements IMarathonService {
     attributes: MarathonServiceAttributes,
   ): IMarathonService {
     const imported = new ImportedMarathon(scope, id, attributes);
-    CLUSTER_FRAMEWORKS.marathons.add(imported.masters, imported);
+    ClusterFrameworks.of(imported.masters).marathons.add(imported);
     return imported;
   }
 
@@ -185,7 +185,7 @@ export class MarathonService extends Construct implements IMarathonService {
     warnAboutMarathon(this, settings);
 
     // Last, because existing constructs use the service at once.
-    CLUSTER_FRAMEWORKS.marathons.add(this.masters, this);
+    ClusterFrameworks.of(this.masters).marathons.add(this);
   }
 
   /**

@@ -1,6 +1,8 @@
 import { Construct } from "constructs";
+import { attach } from "../core/attach";
 import { Connections } from "../network/connections";
 import { INodes } from "../nodes/nodes";
+import { IMesosMasters } from "./cluster";
 import { ClusterList } from "./cluster-list";
 
 /** A framework or a proxy of a cluster. */
@@ -13,4 +15,11 @@ export interface ClusterService {
   readonly enableMetrics?: () => readonly number[];
 }
 
-export const CLUSTER_SERVICES = new ClusterList<ClusterService>();
+const STATE = Symbol("ClusterServices");
+
+/** The frameworks and proxies of a cluster, for its metrics and alarms. */
+export class ClusterServices extends ClusterList<ClusterService> {
+  public static of(masters: IMesosMasters): ClusterServices {
+    return attach(masters, STATE, () => new ClusterServices());
+  }
+}

@@ -109,6 +109,9 @@ export class AgentPoolRegistry {
   /** For each construct of this app with persistent volumes, whether they can be on a pool. Call them during synthesis. */
   public readonly volumePlacements: Array<(pool: IMesosAgentPool) => boolean> = [];
 
+  /** The settings that make agents log the variables of their containers. */
+  public readonly verboseSettings: string[] = [];
+
   private readonly pools: IMesosAgentPool[] = [];
   private readonly visits: PoolVisitor[] = [];
   private findBlocked?: ReturnType<typeof blockedPorts>;

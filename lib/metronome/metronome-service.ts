@@ -11,7 +11,7 @@ import { addOutput, ConnectCommands } from "../nodes/component-outputs";
 import { INodes } from "../nodes/nodes";
 import { ReadinessProbe } from "../nodes/updates/readiness-probe";
 import { checkProperties } from "../properties/check-properties";
-import { CLUSTER_FRAMEWORKS } from "../workloads/cluster-frameworks";
+import { ClusterFrameworks } from "../workloads/cluster-frameworks";
 import { FrameworkMetrics } from "../workloads/framework-api";
 import { ImportedMetronome, MetronomeApi, describeMetronomeApi } from "./metronome-api";
 import { MetronomeServiceProps } from "./metronome-props";
@@ -80,7 +80,7 @@ export class MetronomeService extends Construct implements IMetronomeService {
     attributes: MetronomeServiceAttributes,
   ): IMetronomeService {
     const imported = new ImportedMetronome(scope, id, attributes);
-    CLUSTER_FRAMEWORKS.metronomes.add(imported.masters, imported);
+    ClusterFrameworks.of(imported.masters).metronomes.add(imported);
     return imported;
   }
 
@@ -156,7 +156,7 @@ export class MetronomeService extends Construct implements IMetronomeService {
     warnAboutMetronome(this, settings);
 
     // Last, because existing constructs use the service at once.
-    CLUSTER_FRAMEWORKS.metronomes.add(this.masters, this);
+    ClusterFrameworks.of(this.masters).metronomes.add(this);
   }
 
   /**

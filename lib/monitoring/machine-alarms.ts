@@ -4,7 +4,7 @@ import { TerraformStack } from "../core/terraform";
 import { isListToken } from "../core/tokens";
 import { isUnresolved } from "../machine/unresolved";
 import type { IMesosMasters } from "../mesos/cluster";
-import { CLUSTER_SERVICES, ClusterService } from "../mesos/cluster-services";
+import { ClusterService, ClusterServices } from "../mesos/cluster-services";
 import type { IClusterNetwork } from "../network/cluster-network";
 import { NetworkLoadBalancer } from "../network/network-load-balancer";
 import { hasVaryingMinimum } from "../nodes/auto-scaling/scaling-group";
@@ -33,7 +33,7 @@ export function watchMachines(
   alarms.watch(masters._nodes);
   alarms.watch(members);
   masters._pools.forEach(metrics, (_, pool) => alarms.watch(pool._nodes));
-  CLUSTER_SERVICES.forEach(masters, (service) => {
+  ClusterServices.of(masters).forEach((service) => {
     alarms.watch(service.nodes);
     alarms.watchLoadBalancer(service);
   });

@@ -3,9 +3,9 @@ import { ConfigurationError } from "../core/errors";
 import { lastingPath } from "../core/lasting-path";
 import { warn } from "../core/warnings";
 import { IMesosMasters } from "../mesos/cluster";
-import { CLUSTER_SERVICES, ClusterService } from "../mesos/cluster-services";
+import { ClusterService, ClusterServices } from "../mesos/cluster-services";
 import { TraefikDiscovery } from "../traefik/traefik-discovery";
-import { CLUSTER_FRAMEWORKS, MeasuredFramework } from "../workloads/cluster-frameworks";
+import { ClusterFrameworks, MeasuredFramework } from "../workloads/cluster-frameworks";
 import { FrameworkMetrics } from "../workloads/framework-api";
 import { healthInputRole } from "./alarm-inputs";
 import { ClusterAlarms } from "./cluster-alarms";
@@ -15,7 +15,7 @@ import { collectsAllMetrics, MetricsModel } from "./mesos-metrics-model";
 import { MesosMetricsProps } from "./mesos-metrics-props";
 import { ExpectedCounts } from "./prometheus-discovery";
 
-type FrameworkList = keyof typeof CLUSTER_FRAMEWORKS;
+type FrameworkList = keyof ClusterFrameworks;
 
 /** The services that the user has listed. */
 export interface ListedServices {
@@ -90,7 +90,7 @@ export class MonitoredServices {
   /** Adds the services for which the user has given no list, including later ones. */
   public discover(props: MesosMetricsProps): void {
     const { masters } = this.metrics;
-    CLUSTER_SERVICES.forEach(masters, (service) => {
+    ClusterServices.of(masters).forEach((service) => {
       this.exposeToPrometheus(service);
       this.watchDisks(service);
       if (props.alarms?.traefiks === undefined && service.construct instanceof TraefikDiscovery) {
@@ -101,7 +101,7 @@ export class MonitoredServices {
     const hasDestination = collectsAllMetrics(this.model) || this.alarms !== undefined;
     for (const list of ["marathons", "metronomes"] as const) {
       if (hasDestination && props[list] === undefined) {
-        CLUSTER_FRAMEWORKS[list].forEach(masters, (service) => this.addFound(service, list));
+        ClusterFrameworks.of(masters)[list].forEach((service) => this.addFound(service, list));
       }
     }
   }

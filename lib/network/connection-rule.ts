@@ -8,6 +8,7 @@ import { checkValue } from "../settings/check-value";
 import { followNetwork, networkOf } from "../terraform/aws-provider";
 import { comparable } from "../terraform/references";
 import { textOrTemplate } from "../terraform/template-text";
+import { AppConnections, RuleVisitor } from "./app-connections";
 import { checkSourceBlock, parseCidrBlock } from "./cidr";
 import type { Connections, Peer } from "./connections";
 import { componentEndpoint, FirewallRule, recordHostConnection, reportFirewallRule } from "./host-connections";
@@ -24,33 +25,6 @@ export interface ConnectionRuleProps {
 type IngressFromCidrProps = Omit<ConnectionRuleProps, "from"> & { readonly cidrBlock: string };
 type EgressToCidrProps = Omit<ConnectionRuleProps, "to"> & { readonly cidrBlock: string };
 
-type Visitor = (scope: Construct, props: ConnectionRuleProps) => void;
-
-interface Registry {
-  readonly rules: Array<Parameters<Visitor>>;
-  readonly visitors: Visitor[];
-  /** The rules of `byDefault()`, by `keyOf()`. */
-  readonly defaults: Map<string, Parameters<Visitor>>;
-  /** The keys of `rules`. */
-  readonly keys: Set<string>;
-  /** The constructs with the resources, by `edgeKey()`. */
-  readonly edges: Map<string, ConnectionRule>;
-}
-
-const REGISTRIES = new WeakMap<object, Registry>();
-
-function registryOf({ node: { root } }: Construct): Registry {
-  const registry: Registry = REGISTRIES.get(root) ?? {
-    rules: [],
-    visitors: [],
-    defaults: new Map(),
-    keys: new Set(),
-    edges: new Map(),
-  };
-  REGISTRIES.set(root, registry);
-  return registry;
-}
-
 /**
  * An allowed connection between two components: an inbound rule at one end, and an outbound rule at the other. An end without a security group
  * gets no rule. Synthesis lists the connection for the user's firewalls instead.
@@ -62,7 +36,7 @@ export class ConnectionRule extends Construct {
   public static between(scope: Construct, props: ConnectionRuleProps): void {
     const { from, to, port, description } = props;
     checkValue(scope.node.path, { description }, DESCRIPTION);
-    const { rules, visitors, keys, edges } = registryOf(scope);
+    const { rules, visitors, keys, edges } = AppConnections.of(scope);
     rules.push([scope, props]);
     keys.add(keyOf(props));
     visitors.forEach((visit) => visit(scope, props));
@@ -102,7 +76,7 @@ export class ConnectionRule extends Construct {
    * Terraform can create the new one first, and AWS rejects it as a duplicate.
    */
   public static byDefault(scope: Construct, props: ConnectionRuleProps): void {
-    const { keys, defaults } = registryOf(scope);
+    const { keys, defaults } = AppConnections.of(scope);
     const key = keyOf(props);
     if (!keys.has(key)) {
       ConnectionRule.between(scope, props);
@@ -111,8 +85,8 @@ export class ConnectionRule extends Construct {
   }
 
   /** Visits each connection between two components of an app, including those that the app adds later. */
-  public static forEach(construct: Construct, visit: Visitor): void {
-    const { rules, visitors } = registryOf(construct);
+  public static forEach(construct: Construct, visit: RuleVisitor): void {
+    const { rules, visitors } = AppConnections.of(construct);
     visitors.push(visit);
     rules.forEach((rule) => visit(...rule));
   }
@@ -125,7 +99,7 @@ export class ConnectionRule extends Construct {
 
   /** The rules of one connection, whichever construct has created them. */
   public static resourcesBetween(from: Connections, to: Peer, port: Port): TerraformResource[] {
-    const { edges } = registryOf(from._scope);
+    const { edges } = AppConnections.of(from._scope);
     const endsOf = (peer: Peer) => ("cidrBlocks" in peer ? peer.cidrBlocks : [peer.securityGroupId]);
     const keys = endsOf(from._peer).flatMap((source) => endsOf(to).map((target) => edgeKey(source, target, port)));
     return keys.flatMap((key) => edges.get(key)?.node.children.filter(TerraformResource.isTerraformResource) ?? []);
@@ -134,7 +108,7 @@ export class ConnectionRule extends Construct {
   /** Reverts `between()` for two security groups. */
   public static remove(scope: Construct, props: ConnectionRuleProps): void {
     if (scope.node.tryRemoveChild(edgeId(props))) {
-      registryOf(scope).edges.delete(edgeKey(props.from.securityGroupId, props.to.securityGroupId, props.port));
+      AppConnections.of(scope).edges.delete(edgeKey(props.from.securityGroupId, props.to.securityGroupId, props.port));
     }
   }
 
@@ -152,7 +126,7 @@ export class ConnectionRule extends Construct {
       ConnectionRule.reportOnce(scope, { from: [cidrBlock], to: to._peer.cidrBlocks, port, description });
       return;
     }
-    const { edges } = registryOf(scope);
+    const { edges } = AppConnections.of(scope);
     const key = edgeKey(cidrBlock, to.securityGroupId, port);
     if (edges.has(key)) {
       return;
@@ -179,7 +153,7 @@ export class ConnectionRule extends Construct {
       ConnectionRule.reportOnce(scope, { from: from._peer.cidrBlocks, to: [cidrBlock], port, description });
       return;
     }
-    const { edges } = registryOf(scope);
+    const { edges } = AppConnections.of(scope);
     const key = edgeKey(from.securityGroupId, cidrBlock, port);
     if (edges.has(key)) {
       return;
@@ -196,7 +170,7 @@ export class ConnectionRule extends Construct {
   }
 
   private static removeDefault(scope: Construct, props: ConnectionRuleProps): void {
-    const { defaults } = registryOf(scope);
+    const { defaults } = AppConnections.of(scope);
     const rule = defaults.get(keyOf(props));
     if (rule !== undefined) {
       defaults.delete(keyOf(props));

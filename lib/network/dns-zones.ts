@@ -1,10 +1,11 @@
-import type { Construct, IConstruct } from "constructs";
+import type { Construct } from "constructs";
 import { Address4 } from "ip-address/dist/ipv4";
 import { ConfigurationError } from "../core/errors";
 import { Fn, Token } from "../core/terraform";
 import { registerUnique } from "../core/unique-keys";
 import { warn } from "../core/warnings";
 import { firstAddressesOf24, hasRulesForEach24, reverseZoneBlock, reverseZoneName, vpcBlocks } from "./addresses";
+import { AppNetworks } from "./app-networks";
 import type { IClusterNetwork } from "./cluster-network";
 import type { ClusterNetworkAttributes, ClusterSubnetAttributes } from "./cluster-network-props";
 import { protectNames } from "./network-assets";
@@ -30,15 +31,11 @@ export function createZone(network: Construct & IClusterNetwork, vpcId: string, 
   return zone.zoneId;
 }
 
-/** IDs of the reverse zones that each app creates, by VPC and name. */
-const reverseZones = new WeakMap<IConstruct, Map<string, string>>();
-
 /** Creates the zone of the PTR records in a block, and returns its ID. */
 export function createReverseZone(network: Construct, vpcId: string, cidrBlock: string, tags?: Tags, id = "ReverseZone"): string {
-  const { root } = network.node;
   const name = reverseZoneName(cidrBlock);
   const { zoneId } = privateZone(network, id, vpcId, name, FIX_FOR_REVERSE_ZONE, tags);
-  reverseZones.set(root, (reverseZones.get(root) ?? new Map()).set(`${vpcId} ${name}`, zoneId));
+  AppNetworks.of(network).reverseZones.set(`${vpcId} ${name}`, zoneId);
   return zoneId;
 }
 
@@ -46,7 +43,7 @@ export function createReverseZone(network: Construct, vpcId: string, cidrBlock: 
 function sharedReverseZone(network: Construct, vpcId: string, first: string, prefix: 16 | 24): string {
   const block = `${first}/${prefix}`;
   return (
-    reverseZones.get(network.node.root)?.get(`${vpcId} ${reverseZoneName(block)}`) ??
+    AppNetworks.of(network).reverseZones.get(`${vpcId} ${reverseZoneName(block)}`) ??
     createReverseZone(network, vpcId, block, undefined, `ReverseZone-${first}${prefix === 16 ? "-16" : ""}`)
   );
 }

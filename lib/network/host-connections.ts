@@ -1,5 +1,6 @@
 import type { Construct } from "constructs";
 import { Address4 } from "ip-address/dist/ipv4";
+import { attach } from "../core/attach";
 import { Annotations, TerraformStack, Token } from "../core/terraform";
 import type { Connections } from "./connections";
 import type { Port } from "./port";
@@ -22,13 +23,22 @@ interface HostConnection {
   readonly description: string;
 }
 
-const edges = new WeakMap<TerraformStack, Map<string, object>>();
+const STATE = Symbol("HostConnections");
+
+/** The connections that a stack lists for existing hosts. */
+class HostConnections {
+  public static of(stack: TerraformStack): HostConnections {
+    return attach(stack, STATE, () => new HostConnections());
+  }
+
+  /** By their ends and their port. */
+  public readonly noted = new Map<string, object>();
+}
 
 /** Adds a connection to the stack, once. */
 export function recordHostConnection(scope: Construct, edge: HostConnection): void {
   const stack = TerraformStack.of(scope);
-  const noted = edges.get(stack) ?? new Map<string, object>();
-  edges.set(stack, noted);
+  const { noted } = HostConnections.of(stack);
   const { from, to, description } = edge;
   const port = edge.port.toString();
   const key = JSON.stringify([from, to, port]);

@@ -6,12 +6,9 @@ import { StackRecord } from "../record/stack-record";
 import { terraformAddress } from "../terraform/dependencies";
 import { expression } from "../terraform/template";
 import { escapeTemplate } from "../terraform/template-text";
+import { AppNetworks } from "./app-networks";
 import type { IClusterNetwork } from "./cluster-network";
-import { hasChosenAddresses } from "./placement";
 import type { ZoneSubnets } from "./zone-subnets";
-
-/** The networks whose names each record protects. */
-const protectedNames = new WeakMap<StackRecord, Set<IClusterNetwork>>();
 
 /**
  * Keeps a plan from taking the DNS names from a network's machines.
@@ -20,11 +17,11 @@ const protectedNames = new WeakMap<StackRecord, Set<IClusterNetwork>>();
  */
 export function protectNames(network: IClusterNetwork, resource: TerraformResource, tags?: Record<string, string>): void {
   const record = StackRecord.of(resource);
-  const known = protectedNames.get(record) ?? new Set();
-  if (known.has(network)) {
+  const { protectedBy } = AppNetworks.usageOf(network);
+  if (protectedBy.has(record)) {
     return;
   }
-  protectedNames.set(record, known.add(network));
+  protectedBy.add(record);
   record.storeAt({ network, resource, tags });
 
   const { domainName, subnetIds } = network;
@@ -80,7 +77,7 @@ function keepBlocks(network: Construct & IClusterNetwork, zones: readonly ZoneSu
     // The user can have overridden the blocks.
     const own = subnets.map((subnet) => subnet["rawOverrides"].cidr_block ?? subnet.cidrBlockInput);
     const planned = subnets.map((subnet) => `${terraformAddress(subnet)}.cidr_block`);
-    const [compare, fix] = hasChosenAddresses(network)
+    const [compare, fix] = AppNetworks.usageOf(network).hasChosenAddresses
       ? [
           "tolist",
           "keep the order of availabilityZones, because machines have a privateIp, and add or remove zones only at the end",

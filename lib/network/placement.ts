@@ -3,12 +3,10 @@ import { Address4 } from "ip-address/dist/ipv4";
 import { ConfigurationError } from "../core/errors";
 import { Token } from "../core/terraform";
 import { usableAddresses } from "./addresses";
+import { AppNetworks } from "./app-networks";
 import { parseAddress } from "./cidr";
 import type { IClusterNetwork } from "./cluster-network";
 import type { ClusterSubnetAttributes } from "./cluster-network-props";
-
-/** Number of machines in each network. */
-const machines = new WeakMap<IClusterNetwork, number>();
 
 /**
  * Reserves addresses for new machines. Throws an error if the subnets have too few for all machines of this app.
@@ -16,26 +14,19 @@ const machines = new WeakMap<IClusterNetwork, number>();
  * Single subnets are not checked: machines stay in their subnets when zones are added, so the number of machines in a subnet is unknown.
  */
 export function takeAddresses(construct: IConstruct, network: IClusterNetwork, count: number): void {
-  const taken = (machines.get(network) ?? 0) + count;
-  machines.set(network, taken);
+  const usage = AppNetworks.usageOf(network);
+  usage.machineCount += count;
   const blocks = network.subnetCidrBlocks;
   const free = blocks.some((block) => Token.isUnresolved(block))
     ? Infinity
     : blocks.reduce((sum, block) => sum + sizeOf(block), 0);
-  if (taken > free) {
+  if (usage.machineCount > free) {
     throw new ConfigurationError(construct.node.path, {
       what: `the subnets of ${network.node.path} must have an address for each machine, and have ${free}`,
-      got: `${taken} machines`,
+      got: `${usage.machineCount} machines`,
       fix: "use larger subnets; in a new network, each has a sixteenth of the addresses in cidrBlock",
     });
   }
-}
-
-const withChosenAddresses = new WeakSet<IClusterNetwork>();
-
-/** Whether a machine of this app has a `privateIp` in a network. */
-export function hasChosenAddresses(network: IClusterNetwork): boolean {
-  return withChosenAddresses.has(network);
 }
 
 function sizeOf(block: string): number {
@@ -55,7 +46,7 @@ export function subnetForMember(
   privateIp?: string,
 ): ClusterSubnetAttributes {
   if (privateIp !== undefined) {
-    withChosenAddresses.add(network);
+    AppNetworks.usageOf(network).hasChosenAddresses = true;
   }
   if (privateIp === undefined || Token.isUnresolved(privateIp)) {
     return subnetAt(network, index % network.subnetIds.length);

@@ -1,4 +1,4 @@
-import { Construct, IConstruct } from "constructs";
+import { Construct } from "constructs";
 import { DataAwsRoute53Records, Route53Record } from "../core/aws";
 import { ConfigurationError } from "../core/errors";
 import { lastingAddr } from "../core/lasting-path";
@@ -6,6 +6,7 @@ import { Fn, ref, TerraformIterator, TerraformResource, Token } from "../core/te
 import { eachItem, expression } from "../terraform/template";
 import { escapeTemplate } from "../terraform/template-text";
 import { firstAddressesOf24, reverseName } from "./addresses";
+import { AppNetworks } from "./app-networks";
 import type { IClusterNetwork } from "./cluster-network";
 import { reverseZoneOf, reverseZonesOf } from "./dns-zones";
 import { TTL_SECONDS } from "./host-records";
@@ -20,9 +21,6 @@ const WILDCARD_OF_24 = String.raw`^(\*|\\052)(\.\d+){3}\.in-addr\.arpa`;
 
 /** A set identifier has at most 128 characters, and 9 of them follow the domain. */
 const MAX_DOMAIN_IN_IDENTIFIER = 128 - 9;
-
-/** The networks of each app that have wildcard records. */
-const writers = new WeakMap<IConstruct, IClusterNetwork[]>();
 
 /** The name of all addresses without their own PTR record. */
 export function sharedPtrName({ domainName, _sharedPtrDomain: domain = domainName }: IClusterNetwork): string {
@@ -110,10 +108,10 @@ function announceRemoval(network: IClusterNetwork): void {
 
 /** Rejects a second network with records in the same subnets, unless both agree on the name. Route 53 would refuse them during the apply. */
 function registerWriter(network: IClusterNetwork): void {
-  const { root, path } = network.node;
-  const earlier = writers.get(root) ?? [];
+  const { path } = network.node;
+  const writers = AppNetworks.of(network).withWildcardRecords;
   const agrees = ({ _sharedPtrDomain: domain }: IClusterNetwork) => domain !== undefined && domain === network._sharedPtrDomain;
-  const rival = earlier.find((other) => !agrees(other) && haveCommonRecords(network, other));
+  const rival = writers.find((other) => !agrees(other) && haveCommonRecords(network, other));
   if (rival !== undefined) {
     throw new ConfigurationError(path, {
       what: `sharedPtrDomain must be set, and be the same as in ${rival.node.path}, because both networks have closed autoscaling pools in the same subnets`,
@@ -121,7 +119,7 @@ function registerWriter(network: IClusterNetwork): void {
       fix: "set it in both networks, to the domainName of the cluster that is deployed first",
     });
   }
-  writers.set(root, [...earlier, network]);
+  writers.push(network);
 }
 
 function haveCommonRecords(one: IClusterNetwork, other: IClusterNetwork): boolean {

@@ -1,12 +1,10 @@
-import { Construct, IConstruct } from "constructs";
+import { Construct } from "constructs";
 import { checkLater } from "../core/check-later";
 import { TerraformStack, Tokenization } from "../core/terraform";
 import { WarningDetails } from "../core/warning-ids";
+import { AppNetworks } from "./app-networks";
 import type { IClusterNetwork } from "./cluster-network";
 import { reverseZonesOf } from "./dns-zones";
-
-/** The stacks that contain the masters of a cluster on AWS. */
-const stacksWithClusters = new WeakSet<IConstruct>();
 
 /** Warns if a cluster's DNS depends on the stack of a different cluster, whose destruction would delete its zones or records. */
 export function warnAboutZonesOfOtherClusters(masters: Construct, network: IClusterNetwork | undefined): void {
@@ -14,6 +12,7 @@ export function warnAboutZonesOfOtherClusters(masters: Construct, network: IClus
     return;
   }
   const own = TerraformStack.of(masters);
+  const { stacksWithClusters } = AppNetworks.of(masters);
   stacksWithClusters.add(own);
   checkLater(masters, () => {
     const owners = new Set([TerraformStack.of(network), ...[network.zoneId, ...reverseZonesOf(network)].flatMap(stacksBehind)]);

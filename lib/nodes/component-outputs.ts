@@ -4,9 +4,8 @@ import { lastingPath } from "../core/lasting-path";
 import { Fn, ref, TerraformOutput, TerraformStack, Token } from "../core/terraform";
 import { isUnresolved } from "../machine/unresolved";
 import { lazyValue } from "../terraform/template";
+import { ScopeSettings } from "./defaults/scope-settings";
 import { INodes } from "./nodes";
-
-const DISABLED = new WeakSet<IConstruct>();
 
 /** The outputs that `cdktn deploy` prints for masters, services, and applications: their addresses, and commands that connect to them. */
 export class ComponentOutputs {
@@ -16,7 +15,7 @@ export class ComponentOutputs {
    * @param scope the stack, or a construct in it that contains the components
    */
   public static disable(scope: Construct): void {
-    DISABLED.add(scope);
+    ScopeSettings.of(scope).hidesOutputs = true;
   }
 
   private constructor() {}
@@ -90,7 +89,7 @@ export function addToStackOutput(component: Construct, name: string, entries: En
 }
 
 function isDisabled({ node }: IConstruct): boolean {
-  return node.scopes.some((scope) => DISABLED.has(scope));
+  return node.scopes.some((scope) => ScopeSettings.of(scope).hidesOutputs);
 }
 
 class ComponentOutput extends TerraformOutput {

@@ -17,6 +17,7 @@ import { MachineAccess } from "../remote/machine-access";
 import { anyOf, ManagementHost, RemoteTarget } from "../remote/management-host";
 import { addDependency } from "../terraform/dependencies";
 import { checkStackOf } from "../terraform/stack-checks";
+import type { BatchPause } from "./auto-scaling/replacement-step";
 import { AwsMachines } from "./aws/aws-machines";
 import { neededPermissions, Permission, permissionText, reportPermissions } from "./aws/permissions";
 import { fromMirror } from "./defaults/from-mirror";
@@ -52,6 +53,9 @@ export class MachineSet {
 
   /** The Auto Scaling group that starts and terminates the machines, if they have one. */
   public readonly scaling?: ScalingGroup;
+
+  /** Only the replacement of an Auto Scaling group reads this. */
+  public readonly batchPause: BatchPause = {};
 
   /** Components add what the commands `status` and `replace` must know about them. */
   public readonly services: ServiceManifest[] = [];

@@ -8,6 +8,7 @@ import { WarningDetails } from "../core/warning-ids";
 import { warn } from "../core/warnings";
 import { escapeTags } from "../terraform/tags";
 import { checkPackages } from "./check-packages";
+import { PendingWarnings } from "./pending-warnings";
 import { howToSet } from "./property-examples";
 import { exported, INTERFACES, isInstance, Methods, noun, PRIMITIVES, PropertyTypes } from "./property-types";
 import { isReference, isScalarReference, mapItems, mapValues, typedReference, untypedValue } from "./reference-types";
@@ -18,9 +19,6 @@ const STRICT = "mesos-constructs:strictProperties";
 
 /** It passes options on to its parts, which would report an unknown property again, or even use it. */
 const COMPOSITE = "MesosCluster";
-
-/** Values such as `MachineAccess.ssh()` have no construct yet. The construct that gets the value reports its unknown properties. */
-const UNKNOWN_IN = new WeakMap<object, readonly WarningDetails[]>();
 
 /**
  * Finds misspelled and missing properties and wrong types, for programs that no compiler checks: plain JavaScript, and TypeScript that runs without a
@@ -94,10 +92,7 @@ export function checkArgumentsOfMethod(holder: object, owner: string, name: stri
       checkPackages(construct);
       report(construct, unknown);
     } else if (unknown.length > 0 && result instanceof Object) {
-      UNKNOWN_IN.set(
-        result,
-        unknown.map(({ id, what, fix }) => ({ id, what: `in ${key}(), ${what}`, fix })),
-      );
+      PendingWarnings.of(result).warnings = unknown.map(({ id, what, fix }) => ({ id, what: `in ${key}(), ${what}`, fix }));
     }
     return result;
   };
@@ -269,9 +264,7 @@ class Checker {
     if (isPlainObject(INTERFACES[type])) {
       return this.check(`${name}.`, type, value as object);
     }
-    this.unknown.push(...(UNKNOWN_IN.get(value) ?? []));
-    // Constructs pass values on to their children.
-    UNKNOWN_IN.delete(value);
+    this.unknown.push(...PendingWarnings.takeFrom(value));
     return isPlainObject(value) && INTERFACES[type] === undefined ? untypedValue(this.path, name, value) : value;
   }
 }

@@ -15,6 +15,7 @@ export type Methods = Record<string, (...values: unknown[]) => unknown>;
 type Class = (new () => object) & Methods & { readonly prototype: Methods };
 
 /** The library's classes by name. `checkArgumentsOf()` adds them, because they import this file. */
+// eslint-disable-next-line no-restricted-syntax -- It is complete when the library has loaded.
 export const exported: Record<string, Class | undefined> = {};
 
 export const PRIMITIVES = ["string", "number", "boolean"];

@@ -1,4 +1,5 @@
 import { Construct, IConstruct } from "constructs";
+import { attach } from "../core/attach";
 import { checkLater } from "../core/check-later";
 import { ConfigurationError, ErrorDetails } from "../core/errors";
 import {
@@ -13,7 +14,7 @@ import {
 } from "../core/lasting-path";
 import { TerraformElement, TerraformStack, Token } from "../core/terraform";
 
-const ofStacks = new WeakMap<TerraformStack, FormerPaths>();
+const STATE = Symbol("FormerPaths");
 
 /**
  * Lets you rename or move deployed constructs. They keep their Terraform addresses, their names in AWS, and their default host
@@ -34,9 +35,7 @@ export class FormerPaths {
     }
 
     const stack = TerraformStack.of(scope);
-    const paths = ofStacks.get(stack) ?? new FormerPaths(stack);
-    ofStacks.set(stack, paths);
-    return paths;
+    return attach(stack, STATE, () => new FormerPaths(stack));
   }
 
   /**

@@ -5,6 +5,7 @@ import { checkLater } from "../core/check-later";
 import { ErrorDetails } from "../core/errors";
 import { TerraformProvider, TerraformStack } from "../core/terraform";
 import { AwsElement, providerFor } from "../terraform/aws-provider";
+import { StackProviders } from "../terraform/stack-providers";
 import { MachineAccess } from "./machine-access";
 
 /**
@@ -25,9 +26,6 @@ export function awsCredentials(
   return { profile, roleArn: given.roleArn ?? (role?.role_arn as string | undefined) };
 }
 
-/** The instances that the steps of each stack reach with the credentials of a provider. */
-const targets = new WeakMap<TerraformStack, Set<AwsElement | undefined>>();
-
 /** Warns once for a stack if the AWS CLI would use different credentials than the provider of an instance. */
 export function warnAboutOtherCredentials(
   scope: Construct,
@@ -38,9 +36,8 @@ export function warnAboutOtherCredentials(
     return;
   }
   const stack = TerraformStack.of(scope);
-  const instances = targets.get(stack) ?? new Set();
-  if (!targets.has(stack)) {
-    targets.set(stack, instances);
+  const instances = StackProviders.of(stack).reachedInstances;
+  if (instances.size === 0) {
     warnAboutProvider(stack, instances, {
       what: "Systems Manager could connect to a different account",
       fix: "set profile or roleArn in MachineAccess.systemsManager()",

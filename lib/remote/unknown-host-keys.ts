@@ -1,9 +1,7 @@
-import { Construct, IConstruct } from "constructs";
+import { Construct } from "constructs";
+import { AppMessages } from "../core/app-messages";
 import { warn } from "../core/warnings";
 import { MachineAccess } from "./machine-access";
-
-/** Access objects with a warning, by app. */
-const warned = new WeakMap<IConstruct, WeakSet<MachineAccess>>();
 
 /**
  * Warns if SSH does not verify the host keys of machines. Without any known key, this warns once for each access object. Otherwise, it lists the
@@ -23,7 +21,7 @@ export function warnAboutUnknownHostKeys(scope: Construct, access: MachineAccess
       `SSH does not verify the host keys of ${machines}, which allows man-in-the-middle attacks; ${fix}`,
     );
   if (Object.keys(hostKeys).length === 0) {
-    if (isFirst(scope, access)) {
+    if (AppMessages.of(scope).claimWarning(access, "unverified-host-keys")) {
       unverified("any machine", "set `hostKeys` or `hostCertificateAuthority` in MachineAccess.ssh()");
     }
     return;
@@ -34,12 +32,4 @@ export function warnAboutUnknownHostKeys(scope: Construct, access: MachineAccess
   } else if (unknown.length > 0) {
     unverified(unknown.join(", "), "add their keys to `hostKeys`");
   }
-}
-
-function isFirst({ node: { root } }: Construct, access: MachineAccess): boolean {
-  const reported = warned.get(root) ?? new WeakSet();
-  warned.set(root, reported);
-  const isNew = !reported.has(access);
-  reported.add(access);
-  return isNew;
 }

@@ -2,7 +2,6 @@ import { Construct } from "constructs";
 import { checkLater } from "../core/check-later";
 import { ConfigurationError, ErrorDetails } from "../core/errors";
 import { WarningDetails } from "../core/warning-ids";
-import { applicationsBehind } from "../marathon/applications/proxies";
 import { MarathonApi } from "../marathon/marathon-api";
 import { MesosTeamProps } from "./mesos-team-props";
 import { OwnedNames } from "./team-share";
@@ -67,8 +66,8 @@ export class Shares extends Construct {
   }
 
   private hostErrors(): ErrorDetails[] {
-    const { proxies } = this.api;
-    return applicationsBehind(proxies).flatMap((application) => {
+    const { proxies, routing } = this.api;
+    return routing.applications.flatMap((application) => {
       const urls = proxies.flatMap((proxy) => proxy.serve(application).urls).filter((url) => url.startsWith("http"));
       const rules = Object.entries(application.labels).filter(([label]) => /^traefik\..*\.rule$/i.test(label));
       const hosts = new Set([

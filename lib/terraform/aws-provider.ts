@@ -1,7 +1,8 @@
 import { Construct, IConstruct } from "constructs";
+import { attach } from "../core/attach";
 import { checkLater } from "../core/check-later";
 import { ConfigurationError, ErrorDetails } from "../core/errors";
-import { Aspects, TerraformDataSource, TerraformProvider, TerraformResource, TerraformStack, Token } from "../core/terraform";
+import { Aspects, TerraformDataSource, TerraformProvider, TerraformResource, Token } from "../core/terraform";
 import { withId } from "../core/warning-ids";
 import { defaultTagWarnings } from "./default-tags";
 import { foreignArns } from "./foreign-arns";
@@ -18,13 +19,20 @@ export type AwsElement = TerraformResource | TerraformDataSource;
 /** Terraform's name for the AWS provider without an alias. */
 const DEFAULT = "aws";
 
-const networks = new WeakMap<IConstruct, ProviderOwner>();
+const STATE = Symbol("FollowedNetworks");
 
-/** The resources whose providers other elements follow. */
-const models = new WeakMap<AwsElement, AwsElement>();
+/** The networks that choose the providers in the scopes of an app. */
+class FollowedNetworks {
+  public static of(scope: IConstruct): FollowedNetworks {
+    return attach(scope.node.root, STATE, () => new FollowedNetworks());
+  }
 
-/** The constructs that follow each network in a stack. */
-const followers = new WeakMap<TerraformStack, Map<ProviderOwner, Construct[]>>();
+  public readonly byScope = new Map<IConstruct, ProviderOwner>();
+
+  public nearest(construct: IConstruct | undefined): ProviderOwner | undefined {
+    return construct && (this.byScope.get(construct) ?? this.nearest(construct.node.scope));
+  }
+}
 
 /** Checks the property `provider` of a network. */
 export function checkProvider(path: string, provider: unknown): void {
@@ -39,7 +47,7 @@ export function checkProvider(path: string, provider: unknown): void {
 
 /** The network that a construct or its nearest parent follows. */
 export function networkOf(construct: IConstruct | undefined): ProviderOwner | undefined {
-  return construct && (networks.get(construct) ?? networkOf(construct.node.scope));
+  return construct && FollowedNetworks.of(construct).nearest(construct);
 }
 
 /** Gives the network's provider to all AWS resources and data sources in a scope, including later ones. A provider that the user sets stays. */
@@ -47,19 +55,17 @@ export function followNetwork(scope: Construct, network: ProviderOwner | undefin
   if (network === undefined || networkOf(scope) === network) {
     return;
   }
-  networks.set(scope, network);
+  FollowedNetworks.of(scope).byScope.set(scope, network);
   if (network.provider !== undefined) {
     Aspects.of(scope).add({ visit: setProvider });
   }
-  const stack = TerraformStack.of(scope);
-  const byNetwork = followers.get(stack) ?? new Map<ProviderOwner, Construct[]>();
-  followers.set(stack, byNetwork);
-  if (!byNetwork.has(network)) {
+  const { followers } = StackProviders.of(scope);
+  if (!followers.has(network)) {
     const scopes: Construct[] = [];
-    byNetwork.set(network, scopes);
+    followers.set(network, scopes);
     checkLater(scope, () => checkFollowers(network, scopes));
   }
-  byNetwork.get(network)?.push(scope);
+  followers.get(network)?.push(scope);
 }
 
 /**
@@ -73,7 +79,7 @@ export function providerFor(scope: IConstruct, resource?: AwsElement): Terraform
 
 /** Gives an element the provider of a resource elsewhere in its stack, where the user's aspects or overrides can have set one. */
 export function followProviderOf(element: AwsElement, model: AwsElement): void {
-  models.set(element, model);
+  StackProviders.of(element).models.set(element, model);
   element.addOverride(
     "provider",
     lazyValue(() => (providerName(model) === DEFAULT ? undefined : providerName(model))),
@@ -95,7 +101,7 @@ function isAwsElement(construct: IConstruct): construct is AwsElement {
 
 /** The name of an element's provider, such as `aws` or `aws.production`. It is right even before the library's aspect has run. */
 export function providerName(element: AwsElement): string {
-  const model = models.get(element);
+  const model = StackProviders.of(element).models.get(element);
   if (model !== undefined) {
     return providerName(model);
   }

@@ -15,6 +15,7 @@ import { TerraformResource, TerraformStack } from "../core/terraform";
 import { networkOf } from "./aws-provider";
 import { terraformAddress } from "./dependencies";
 import { JsonPasses } from "./json-passes";
+import { StackSteps } from "./stack-steps";
 import { escapeTemplate, quoteLiteral } from "./template-text";
 
 /** The types that AWS bills. A test compares this list with the command `cost`. */
@@ -37,11 +38,9 @@ interface StackJson {
   resource?: Record<string, Record<string, Block | undefined> | undefined>;
 }
 
-const waitingSteps = new WeakSet<TerraformResource>();
-
 /** Makes a step wait for the early check, for example because it starts something that AWS bills. */
 export function waitForEarlyCheck(step: TerraformResource): void {
-  waitingSteps.add(step);
+  StackSteps.of(step).afterEarlyCheck.add(step);
 }
 
 /**
@@ -98,7 +97,8 @@ function resourcesIn(stack: TerraformStack): TerraformResource[] {
 /** All resources of the library that belong to a cluster in AWS follow its network. */
 function mustWait(resource: TerraformResource): boolean {
   const type = resource.terraformResourceType;
-  return waitingSteps.has(resource) || ((BILLED.test(type) || SLOW.test(type)) && networkOf(resource) !== undefined);
+  const { afterEarlyCheck } = StackSteps.of(resource.cdktfStack);
+  return afterEarlyCheck.has(resource) || ((BILLED.test(type) || SLOW.test(type)) && networkOf(resource) !== undefined);
 }
 
 /**

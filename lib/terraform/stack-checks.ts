@@ -1,4 +1,5 @@
 import { IConstruct } from "constructs";
+import { attach } from "../core/attach";
 import { ConfigurationError } from "../core/errors";
 import { TerraformElement, TerraformStack } from "../core/terraform";
 import { addEarlyCheck } from "./early-check";
@@ -32,14 +33,24 @@ class JsonOnly extends TerraformElement {
 
 const CYCLE = /Cannot add dependency (.+) to .+, because it would cause a circular dependency/;
 
-const explained = new WeakSet<TerraformStack>();
+const STATE = Symbol("CycleCheck");
+
+/** Whether a stack already explains cycles. Several stacks can depend on it. */
+class CycleCheck {
+  public static of(stack: TerraformStack): CycleCheck {
+    return attach(stack, STATE, () => new CycleCheck());
+  }
+
+  public isInstalled = false;
+}
 
 /** cdktf finds references between stacks while it prepares them, before any aspect or validation runs. There is no other hook. */
 function explainCycles(stack: TerraformStack): void {
-  if (explained.has(stack)) {
+  const check = CycleCheck.of(stack);
+  if (check.isInstalled) {
     return;
   }
-  explained.add(stack);
+  check.isInstalled = true;
   const prepare = stack.prepareStack.bind(stack);
   stack.prepareStack = () => {
     try {

@@ -2,16 +2,15 @@ import { Construct, IConstruct } from "constructs";
 import { ConfigurationError } from "../core/errors";
 import { Aspects, dependable, ITerraformDependable, TerraformResource, TerraformStack } from "../core/terraform";
 import { addDependency } from "./dependencies";
-
-const OWNERS = new WeakMap<IConstruct, IConstruct>();
+import { StackSteps } from "./stack-steps";
 
 /** Makes errors about the order of a step name its owner, because users know their constructs, and not the steps. */
 export function setOwner(step: IConstruct, owner: IConstruct): void {
-  OWNERS.set(step, owner);
+  StackSteps.of(step).owners.set(step, owner);
 }
 
 function pathOf(construct: IConstruct): string {
-  return (OWNERS.get(construct) ?? construct).node.path;
+  return (StackSteps.of(construct).owners.get(construct) ?? construct).node.path;
 }
 
 /** Deploys the stack of a construct after the stack of a different one. Throws an error if the stacks already have the opposite order. */

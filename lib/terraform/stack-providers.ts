@@ -1,17 +1,26 @@
-import { IConstruct } from "constructs";
+import { Construct, IConstruct } from "constructs";
+import { attach } from "../core/attach";
 import { NullProvider } from "../core/null-provider";
 import { TerraformProvider, TerraformStack } from "../core/terraform";
+import type { AwsElement, ProviderOwner } from "./aws-provider";
 
-const instances = new WeakMap<TerraformStack, StackProviders>();
+const STATE = Symbol("StackProviders");
 
 /** The providers of a stack, wherever they are in its tree. All steps share one search, which visits every construct. */
 export class StackProviders {
   public static of(scope: IConstruct): StackProviders {
     const stack = TerraformStack.of(scope);
-    const providers = instances.get(stack) ?? new StackProviders(stack);
-    instances.set(stack, providers);
-    return providers;
+    return attach(stack, STATE, () => new StackProviders(stack));
   }
+
+  /** The constructs of the stack that use the provider of each network. */
+  public readonly followers = new Map<ProviderOwner, Construct[]>();
+
+  /** For an element, the resource whose provider it uses. */
+  public readonly models = new Map<AwsElement, AwsElement>();
+
+  /** The instances that steps reach with the credentials of a provider. `undefined` is a host that uses the default provider. */
+  public readonly reachedInstances = new Set<AwsElement | undefined>();
 
   private awsProviders?: readonly TerraformProvider[];
   private fallback?: NullProvider;

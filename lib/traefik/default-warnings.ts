@@ -3,7 +3,6 @@ import { checkLater } from "../core/check-later";
 import { WarningDetails } from "../core/warning-ids";
 import { warn } from "../core/warnings";
 import { isUnresolved } from "../machine/unresolved";
-import { applicationsBehind } from "../marathon/applications/proxies";
 import { IMarathonService } from "../marathon/marathon-service";
 import { warnAboutMachines } from "../mesos/machine-warnings";
 import { INodes } from "../nodes/nodes";
@@ -39,7 +38,7 @@ function missingTaskKilling({ _api: api }: IMarathonService, model: TraefikModel
   }
 
   const isEnabled = api.features.some((feature) => feature === "task_killing" || isUnresolved(feature));
-  if (isEnabled || applicationsBehind(api.proxies).every((application) => httpRoutesOf(model, application).length === 0)) {
+  if (isEnabled || api.routing.applications.every((application) => httpRoutesOf(model, application).length === 0)) {
     return undefined;
   }
 

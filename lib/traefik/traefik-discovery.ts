@@ -138,7 +138,7 @@ export class TraefikDiscovery extends Construct implements ITraefikDiscovery {
     this.nodes = createMachines(this, props);
 
     // In a closed cluster or with secrets, this also installs a read-only proxy on Marathon's machines.
-    const settings = resolveSettings(this, props);
+    const settings = resolveSettings(this, this.nodes, props);
     const { model } = settings;
     this._model = model;
     this.domain = model.domain;
@@ -158,7 +158,7 @@ export class TraefikDiscovery extends Construct implements ITraefikDiscovery {
     this.publicLoadBalancerDnsName = this._publicBalancer?.dnsName;
 
     // User data that installs and configures Traefik.
-    this.readiness = installTraefik(this, settings);
+    this.readiness = installTraefik(this, this.nodes, this.machineConnections, this.marathon, settings);
     protectMachines(this);
 
     // For operators and clients. In AWS, the private zone exists unless `privateZone` is false.

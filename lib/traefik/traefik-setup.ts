@@ -1,8 +1,9 @@
 import { Construct } from "constructs";
 import { MachineRole } from "../machine/machine-fragment";
-import { applicationsBehind, Proxy } from "../marathon/applications/proxies";
-import { CLUSTER_SERVICES } from "../mesos/cluster-services";
+import { IMarathonService } from "../marathon/marathon-service";
+import { ClusterServices } from "../mesos/cluster-services";
 import { vpcBlocks } from "../network/addresses";
+import { Connections } from "../network/connections";
 import { checkSameVpc } from "../network/network-context";
 import { resolveNodes } from "../nodes/component-nodes";
 import { addOutput, ConnectCommands } from "../nodes/component-outputs";
@@ -23,8 +24,6 @@ export interface ResolvedTraefik {
   /** Resolves the model again, because an application's first secret changes how Traefik reads Marathon. */
   readonly currentModel: () => TraefikModel;
   readonly access: MarathonAccess;
-  /** All proxies of the same Marathon. */
-  readonly proxies: Proxy[];
   readonly definitions: Definitions;
   readonly hasZone: boolean;
 }
@@ -37,8 +36,7 @@ export function createMachines(traefik: Construct, props: TraefikDiscoveryProps)
   return nodes;
 }
 
-export function resolveSettings(traefik: TraefikDiscovery, props: TraefikDiscoveryProps): ResolvedTraefik {
-  const { nodes, marathon } = traefik;
+export function resolveSettings(traefik: Construct, nodes: INodes, props: TraefikDiscoveryProps): ResolvedTraefik {
   const { architecture, networkContext } = nodes._machines;
   const { network, domainName } = networkContext;
   const access = new MarathonAccess(traefik, nodes, props);
@@ -52,18 +50,22 @@ export function resolveSettings(traefik: TraefikDiscovery, props: TraefikDiscove
     resolveTraefik(traefik.node.path, { ...context, ...access.settings }, { ...props, basicAuth: access.settings.basicAuth });
   const model = currentModel();
 
-  const proxies = marathon._api?.proxies ?? [];
-  const definitions = new Definitions(model, applicationsBehind(proxies));
-  return { model, currentModel, access, proxies, definitions, hasZone: props.privateZone ?? network !== undefined };
+  const definitions = new Definitions(model, props.marathon._api?.routing.applications ?? []);
+  return { model, currentModel, access, definitions, hasZone: props.privateZone ?? network !== undefined };
 }
 
 /** Gives each machine the service, and makes it known to the cluster's metrics and to the commands. */
-export function installTraefik(traefik: TraefikDiscovery, settings: ResolvedTraefik): ReadinessProbe {
-  const { nodes, marathon, machineConnections: connections } = traefik;
-  const { role, enableMetrics } = roleWithOptionalMetrics(traefik, settings);
+export function installTraefik(
+  traefik: Construct,
+  nodes: INodes,
+  connections: Connections,
+  marathon: IMarathonService,
+  settings: ResolvedTraefik,
+): ReadinessProbe {
+  const { role, enableMetrics } = roleWithOptionalMetrics(traefik.node.path, nodes, settings);
   nodes._machines.add({ role, connections, connectsTo: [marathon._nodes] });
 
-  CLUSTER_SERVICES.add(marathon.masters, { construct: traefik, nodes, connections, enableMetrics });
+  ClusterServices.of(marathon.masters).add({ construct: traefik, nodes, connections, enableMetrics });
   const masters = marathon._nodes?._machines.services.find(({ kind }) => kind === "marathon")?.masters;
   nodes._machines.services.push({
     kind: "traefik",
@@ -76,7 +78,7 @@ export function installTraefik(traefik: TraefikDiscovery, settings: ResolvedTrae
 }
 
 /** MesosMetrics can turn on the metrics later, which replaces the role. */
-function roleWithOptionalMetrics({ node: { path }, nodes }: TraefikDiscovery, { model, currentModel, access }: ResolvedTraefik) {
+function roleWithOptionalMetrics(path: string, nodes: INodes, { model, currentModel, access }: ResolvedTraefik) {
   const { operatingSystem } = nodes;
   let current = access.role(() => traefikRole(path, operatingSystem, currentModel()));
   const role: MachineRole = { name: path, configure: (machine) => current.configure(machine) };

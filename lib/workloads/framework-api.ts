@@ -10,10 +10,10 @@ import { Connections } from "../network/connections";
 import { INodes } from "../nodes/nodes";
 import { ClusterSetting, ClusterSettingProps, SettingValues } from "../remote/cluster-setting";
 import { createAfter, setOwner } from "../terraform/stack-order";
+import { AppFrameworks } from "./app-frameworks";
 import { DeployingService, DeploymentMachine, DeploymentStacks } from "./deployment-stacks";
 import { withoutReferences } from "./kept-values";
 import { RemovalPolicy } from "./removal-policy";
-import { StepOrder } from "./step-order";
 
 /** Entry points of the programs that deploy and remove one definition. They get the `ApiEndpoint` with their input. */
 export interface FrameworkPrograms {
@@ -77,7 +77,7 @@ export interface FrameworkApi {
   readonly frameworkName?: string;
   /** Whether its tasks survive a restart of their agent. Unknown for an imported service. */
   readonly checkpoints?: boolean;
-  /** The same object for all imports of one service in an app. */
+  /** The same object for all imports of one service in an app. It owns the state that they share. */
   readonly identity: object;
   /** The definitions that `deploy` has got so far, with their timeouts. */
   readonly deployed: readonly DeployedDefinition[];
@@ -98,7 +98,7 @@ export function frameworkApi(
     readsConsent: programs.removalReadsConsent,
   }));
 
-  const definitions = definitionsOf(service, machine, client);
+  const definitions = AppFrameworks.of(service).definitionsOf(service, machine, client);
   const { order, owners } = definitions;
   const deployed: DeployedDefinition[] = [];
 
@@ -191,28 +191,6 @@ export function checkOptions(path: string, dependsOn: readonly ITerraformDependa
       fix: "use RemovalPolicy.RETAIN or RemovalPolicy.DESTROY",
     });
   }
-}
-
-/** The definitions that all stacks of an app deploy to one framework. */
-interface Definitions {
-  readonly order: StepOrder;
-  /** Construct paths by removal key. */
-  readonly owners: Map<string, string>;
-}
-
-const definitionsByApp = new WeakMap<IConstruct, Map<string, Definitions>>();
-
-/** Several stacks can import one framework. Host names alone do not identify it, because two networks can have the same domain. */
-function definitionsOf(
-  { node }: Construct,
-  { networkInterfaceId, isImported }: DeploymentMachine,
-  client: ApiEndpoint,
-): Definitions {
-  const ofApp = definitionsByApp.get(node.root) ?? new Map<string, Definitions>();
-  const key = `${networkInterfaceId ?? (isImported === true ? "imported" : node.path)} ${client.endpoints[0]}`;
-  const definitions = ofApp.get(key) ?? { order: new StepOrder(), owners: new Map() };
-  definitionsByApp.set(node.root, ofApp.set(key, definitions));
-  return definitions;
 }
 
 /** Returns the API of a framework for an application or a job. Throws an error if that cannot use it. */

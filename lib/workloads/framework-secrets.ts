@@ -9,6 +9,7 @@ import { IMesosMasters } from "../mesos/cluster";
 import { INodes } from "../nodes/nodes";
 import { addDependency } from "../terraform/dependencies";
 import { AllowedSecrets, isAllowed, locationOf, resolveAllowedSecrets } from "./allowed-secrets";
+import { AppFrameworks } from "./app-frameworks";
 
 /** A framework that this app defines. */
 export interface SecretHolder {
@@ -20,21 +21,19 @@ export interface SecretHolder {
   readonly hasPlugin: boolean;
 }
 
-const byApp = new WeakMap<IConstruct, Map<IConstruct, FrameworkSecrets>>();
-
 /** The secrets that a Marathon or a Metronome passes to its tasks: the permission to read them, and what must be ready before. */
 export class FrameworkSecrets {
   /** Also for imported services. */
   public static of(service: IConstruct): FrameworkSecrets {
-    const all = byApp.get(service.node.root) ?? new Map<IConstruct, FrameworkSecrets>();
+    const all = AppFrameworks.of(service).secrets;
     const secrets = all.get(service) ?? new FrameworkSecrets(service);
-    byApp.set(service.node.root, all.set(service, secrets));
+    all.set(service, secrets);
     return secrets;
   }
 
   /** The frameworks of an app that have or allow secrets. */
   public static usedIn(scope: IConstruct): FrameworkSecrets[] {
-    return [...(byApp.get(scope.node.root)?.values() ?? [])].filter(({ isUsed }) => isUsed);
+    return [...AppFrameworks.of(scope).secrets.values()].filter(({ isUsed }) => isUsed);
   }
 
   /** Whether the framework has or allows secrets. */

@@ -1,4 +1,5 @@
 import { IConstruct } from "constructs";
+import { attach } from "../core/attach";
 import { VpcSecurityGroupEgressRule, VpcSecurityGroupIngressRule } from "../core/aws";
 import { escapeRegExp } from "../core/regular-expressions";
 import { WarningDetails } from "../core/warning-ids";
@@ -20,27 +21,29 @@ export interface TcpServer {
 /** Agent pools, or a component on its own machines. */
 export type Clients = ReadonlyArray<IConstruct & IConnectable>;
 
-interface Registry {
-  readonly servers: TcpServer[];
-  /** The allowed ports, by the client and then by the server. */
-  readonly allowed: Map<Connections, Map<Connections, Port[]>>;
-}
+const STATE = Symbol("TcpServers");
 
-const REGISTRIES = new WeakMap<object, Registry>();
+/** The applications of an app with TCP routes, and the rules that can connect clients to them. */
+class TcpServers {
+  public static of(scope: IConstruct): TcpServers {
+    return attach(scope.node.root, STATE, () => new TcpServers());
+  }
+
+  public readonly servers: TcpServer[] = [];
+
+  /** The allowed ports, by the client and then by the server. Empty in an app without servers. */
+  public readonly allowed = new Map<Connections, Map<Connections, Port[]>>();
+}
 
 export function addTcpServer(scope: IConstruct, server: TcpServer): void {
-  const registry = REGISTRIES.get(scope.node.root) ?? newRegistry(scope);
-  registry.servers.push(server);
-}
-
-function newRegistry(scope: IConstruct): Registry {
-  const registry: Registry = { servers: [], allowed: new Map() };
-  ConnectionRule.forEach(scope, (_, { from, to, port }) => {
-    const targets = registry.allowed.get(from) ?? new Map<Connections, Port[]>();
-    registry.allowed.set(from, targets.set(to, [...(targets.get(to) ?? []), port]));
-  });
-  REGISTRIES.set(scope.node.root, registry);
-  return registry;
+  const { servers, allowed } = TcpServers.of(scope);
+  if (servers.length === 0) {
+    ConnectionRule.forEach(scope, (_, { from, to, port }) => {
+      const targets = allowed.get(from) ?? new Map<Connections, Port[]>();
+      allowed.set(from, targets.set(to, [...(targets.get(to) ?? []), port]));
+    });
+  }
+  servers.push(server);
 }
 
 /** Whether a string has this host name, and not only a longer one. */
@@ -55,7 +58,7 @@ export function closedServers(
   texts: readonly string[],
   clients: () => Clients,
 ): Array<{ readonly server: TcpServer; readonly blocked: Clients }> {
-  const { servers = [], allowed } = REGISTRIES.get(scope.node.root) ?? {};
+  const { servers, allowed } = TcpServers.of(scope);
   return servers.flatMap((server) => {
     const [{ port }, to] = [server, server.entrance()];
     if (to === undefined || !server.hosts().some((host) => namesHost(texts, host))) {
@@ -63,7 +66,7 @@ export function closedServers(
     }
 
     const blocked = clients().filter(({ connections: from }) => {
-      const ports = allowed?.get(from)?.get(to) ?? [];
+      const ports = allowed.get(from)?.get(to) ?? [];
       return !ports.some((each) => covers(each, port)) && !isOpenToNetworks(from, to, port);
     });
     return blocked.length === 0 ? [] : { server, blocked };

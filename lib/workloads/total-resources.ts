@@ -1,4 +1,5 @@
 import { Construct } from "constructs";
+import { attach } from "../core/attach";
 import { checkLater } from "../core/check-later";
 import { TerraformStack } from "../core/terraform";
 import { warn } from "../core/warnings";
@@ -23,7 +24,19 @@ interface Shortage {
   readonly text: string;
 }
 
-const clusters = new WeakMap<IMesosMasters, { readonly applications: Application[]; readonly stacks: Set<TerraformStack> }>();
+const STATE = Symbol("ResourceDemand");
+
+/** The applications of all frameworks that share the agents of a cluster. */
+class ResourceDemand {
+  public static of(masters: IMesosMasters): ResourceDemand {
+    return attach(masters, STATE, () => new ResourceDemand());
+  }
+
+  public readonly applications: Application[] = [];
+
+  /** The stacks that already have the check. */
+  public readonly stacks = new Set<TerraformStack>();
+}
 
 /**
  * Warns at the end of the synthesis if a cluster's applications need more than their agents offer together. A different app can add agents, so
@@ -34,8 +47,7 @@ export function checkTotalResources(scope: Construct, masters: IMesosMasters, re
   if (masters._nodes === undefined) {
     return;
   }
-  const { applications, stacks } = clusters.get(masters) ?? { applications: [], stacks: new Set() };
-  clusters.set(masters, { applications, stacks });
+  const { applications, stacks } = ResourceDemand.of(masters);
   applications.push({ scope, requirements });
 
   // Each stack collects its warnings right after its own checks.

@@ -1,3 +1,4 @@
+import { attach } from "../../core/attach";
 import { ConfigurationError } from "../../core/errors";
 import { IdIndex } from "../../workloads/id-index";
 import { ApplicationModel } from "./application-model";
@@ -13,8 +14,15 @@ interface Deployed {
   readonly path: string;
 }
 
+const STATE = Symbol("ApplicationRegistry");
+
 /** The applications and groups that this app deploys to one Marathon. A group removes everything that was not defined in it. */
 export class ApplicationRegistry {
+  /** @param service the `identity` of its API */
+  public static of(service: object): ApplicationRegistry {
+    return attach(service, STATE, () => new ApplicationRegistry());
+  }
+
   private readonly applications = new IdIndex<Deployed>();
   private readonly groups = new IdIndex<Deployed>();
 

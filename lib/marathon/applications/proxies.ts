@@ -45,28 +45,34 @@ export function hostsOf(proxies: readonly Proxy[], id: string, { host, internetF
   return host === undefined ? [...new Set(proxies.flatMap((proxy) => proxy.defaultHost(id, internetFacing) ?? []))] : [host];
 }
 
-/** For the proxies of each Marathon, the application that has each address. */
-const claims = new WeakMap<readonly Proxy[], Map<string, Workload>>();
+/** The applications that the proxies of one Marathon can route to. */
+export class Routing {
+  /** The list grows until the end of the synthesis. */
+  public readonly applications: Workload[] = [];
 
-const applications = new WeakMap<readonly Proxy[], Workload[]>();
+  /** The application that has each address. */
+  public readonly holders = new Map<string, Workload>();
+}
 
-/** The applications of the Marathon with these proxies. The list grows until the end of the synthesis. */
-export function applicationsBehind(proxies: readonly Proxy[]): Workload[] {
-  return applications.get(proxies) ?? applications.set(proxies, []).get(proxies) ?? [];
+interface Service {
+  readonly proxies: readonly Proxy[];
+  readonly routing: Routing;
+  /** Whether a different app can have proxies for this Marathon. */
+  readonly isImported: boolean;
 }
 
 /** Adds an application or a pod to those of its Marathon. Returns its check for the end of the synthesis. */
 export function addToRouting(
-  { proxies, isImported }: { readonly proxies: readonly Proxy[]; readonly isImported: boolean },
+  service: Service,
   { workload, definition }: { readonly workload: Workload; readonly definition: JsonObject },
   isPod: boolean,
 ): () => Findings {
   if (!isPod) {
-    applicationsBehind(proxies).push(workload);
-    proxies.forEach((proxy) => proxy.admit(workload));
+    service.routing.applications.push(workload);
+    service.proxies.forEach((proxy) => proxy.admit(workload));
   }
   return () => {
-    const { errors, warnings = [] }: Findings = isPod ? { errors: [] } : checkRouting(proxies, workload, isImported);
+    const { errors, warnings = [] }: Findings = isPod ? { errors: [] } : checkRouting(service, workload);
     return { errors, warnings: [...warnings, unreadLabel(workload, isPod ? definition : { ...definition, labels: {} }, isPod)] };
   };
 }
@@ -86,12 +92,8 @@ function unreadLabel({ subject }: Workload, unread: JsonObject, isPod: boolean):
   return label === undefined ? undefined : { id: "unread-traefik-labels", what, fix };
 }
 
-/**
- * Checks an application against the proxies and the other applications.
- *
- * @param isImported whether a different app can have proxies for this Marathon
- */
-function checkRouting(proxies: readonly Proxy[], application: Workload, isImported: boolean): Findings {
+/** Checks an application against the proxies and the other applications. */
+function checkRouting({ proxies, routing, isImported }: Service, application: Workload): Findings {
   const { id, subject, routes = [] } = application;
   const publicProxies = proxies.filter((proxy) => proxy.defaultHost(id, true) !== undefined);
   const hasPublic = publicProxies.length > 0;
@@ -108,7 +110,7 @@ function checkRouting(proxies: readonly Proxy[], application: Workload, isImport
     const names = hosts.length === 0 && route.internetFacing ? [`${publicLabel(id)}.<domainName>`] : hosts;
     return [
       refusals.includes(undefined) ? undefined : refusals[0],
-      ...names.map((name) => claim(proxies, application, route, name)),
+      ...names.map((name) => claim(routing, application, route, name)),
     ];
   });
   const served = proxies.map((proxy) => proxy.serve(application));
@@ -120,7 +122,7 @@ function checkRouting(proxies: readonly Proxy[], application: Workload, isImport
     fix: "set publicHttps of the TraefikDiscovery, or remove internetFacing",
   };
   return {
-    errors: [...errors, ...defaultNames.map((name) => claim(proxies, application, { internetFacing: false, path: "" }, name))],
+    errors: [...errors, ...defaultNames.map((name) => claim(routing, application, { internetFacing: false, path: "" }, name))],
     warnings: [
       ...served.flatMap(({ warnings }) => warnings),
       ...proxies.flatMap((proxy) => proxy.checkNames(application)),
@@ -131,13 +133,11 @@ function checkRouting(proxies: readonly Proxy[], application: Workload, isImport
 
 /** Traefik would send all requests to one of two applications with the same address. */
 function claim(
-  proxies: readonly Proxy[],
+  { holders }: Routing,
   application: Workload,
   { internetFacing, path }: Pick<RouteModel, "internetFacing" | "path">,
   host: string,
 ): ErrorDetails | undefined {
-  const holders = claims.get(proxies) ?? new Map<string, Workload>();
-  claims.set(proxies, holders);
   const key = `${internetFacing} ${host}${path}`;
   const holder = holders.get(key) ?? application;
   holders.set(key, holder);

@@ -1,4 +1,5 @@
 import { Construct } from "constructs";
+import { attach } from "../../core/attach";
 import { TerraformStack } from "../../core/terraform";
 import { warn } from "../../core/warnings";
 import { INodes } from "../../nodes/nodes";
@@ -13,8 +14,17 @@ const LIMITS = {
   onHosts: { max: 300, what: "agents on existing hosts", fix: "spread the agents over several stacks" },
 };
 
-/** The agents of each stack that have their own Terraform resources. */
-const countsByStack = new WeakMap<TerraformStack, Record<keyof typeof LIMITS, number>>();
+const STATE = Symbol("AgentCounts");
+
+/** The numbers of a stack's agents that have their own Terraform resources. */
+class AgentCounts {
+  public static of(nodes: INodes): AgentCounts {
+    return attach(TerraformStack.of(nodes), STATE, () => new AgentCounts());
+  }
+
+  public inAws = 0;
+  public onHosts = 0;
+}
 
 /** Warns if this pool takes the stack of its machines above the measured number of agents. */
 export function warnAboutSlowPlans(pool: Construct, nodes: INodes): void {
@@ -22,11 +32,9 @@ export function warnAboutSlowPlans(pool: Construct, nodes: INodes): void {
     return;
   }
 
-  const stack = TerraformStack.of(nodes);
   const kind = nodes._machines.isInAws ? "inAws" : "onHosts";
-  const counts = countsByStack.get(stack) ?? { inAws: 0, onHosts: 0 };
+  const counts = AgentCounts.of(nodes);
   counts[kind] += nodes.hostnames.length;
-  countsByStack.set(stack, counts);
 
   const { max, what, fix } = LIMITS[kind];
   if (counts[kind] > max) {

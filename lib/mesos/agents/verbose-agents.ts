@@ -1,16 +1,14 @@
-import { IConstruct } from "constructs";
 import { WarningDetails } from "../../core/warning-ids";
-
-const byMasters = new WeakMap<IConstruct, readonly string[]>();
+import { IMesosMasters } from "../cluster";
 
 /** Records a setting that raises the verbosity of agents. From level 1 on, they log the variables of each container that they start. */
-export function addVerboseAgents(masters: IConstruct, setting: string): void {
-  byMasters.set(masters, [...(byMasters.get(masters) ?? []), setting]);
+export function addVerboseAgents(masters: IMesosMasters, setting: string): void {
+  masters._pools.verboseSettings.push(setting);
 }
 
 /** Warnings for a framework with secrets. */
-export function secretsInAgentLogs(masters: IConstruct): WarningDetails[] {
-  return (byMasters.get(masters) ?? []).map((setting) => ({
+export function secretsInAgentLogs(masters: IMesosMasters): WarningDetails[] {
+  return masters._pools.verboseSettings.map((setting) => ({
     id: "secrets-in-agent-logs",
     what: `${setting} makes agents log the values of secretEnv`,
     fix: "remove it, and change the secrets that were logged",

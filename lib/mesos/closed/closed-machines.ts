@@ -1,4 +1,4 @@
-import { Construct, IConstruct } from "constructs";
+import { Construct } from "constructs";
 import { ConfigurationError } from "../../core/errors";
 import { Annotations } from "../../core/terraform";
 import { warn } from "../../core/warnings";
@@ -8,6 +8,7 @@ import { sharedPtrRecords } from "../../network/shared-ptr-records";
 import { INodes } from "../../nodes/nodes";
 import { metadataFirewall } from "../security/local-firewall";
 import { ClosedCluster } from "./closed-cluster";
+import { ClusterSecrets } from "./cluster-secrets";
 
 /** The systemd of Ubuntu 22.04. Older systems have neither nftables nor a ZooKeeper with quorum authentication. */
 const SYSTEMD_SINCE = 249;
@@ -90,15 +91,14 @@ export function keepApartFromAgents(scope: Construct, nodes: INodes, closed: Clo
   claimRole(scope, nodes, "services");
 }
 
-/** The first agents and the first service that use an IAM role, for each app. */
-const users = new WeakMap<IConstruct, Map<INodes["_machines"] | string, { agents?: string; services?: string }>>();
-
-function claimRole({ node }: Construct, nodes: INodes, kind: "agents" | "services"): void {
-  const roles = users.get(node.root) ?? new Map();
-  users.set(node.root, roles);
+function claimRole(scope: Construct, nodes: INodes, kind: "agents" | "services"): void {
+  const { node } = scope;
+  const { roleUsers } = ClusterSecrets.of(scope);
   const machines = nodes._machines.whole;
   for (const role of [machines, nodes._machines.userInstanceProfile ?? machines]) {
-    const { agents, services } = roles.set(role, { [kind]: node.path, ...roles.get(role) }).get(role);
+    const users = { [kind]: node.path, ...roleUsers.get(role) };
+    roleUsers.set(role, users);
+    const { agents, services } = users;
     if (agents !== undefined && services !== undefined) {
       const reason = `or ${agents} could read the secrets of ${services}`;
       throw new ConfigurationError(

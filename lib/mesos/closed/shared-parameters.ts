@@ -1,28 +1,15 @@
-import { IConstruct } from "constructs";
 import { FOREIGN_CREDENTIALS, ProviderSettings } from "../../contracts/stack/provider-credentials";
 import { checkLater } from "../../core/check-later";
-import { TerraformProvider } from "../../core/terraform";
 import { WarningDetails } from "../../core/warning-ids";
 import { providerFor } from "../../terraform/aws-provider";
-
-interface Cluster {
-  readonly masters: IConstruct;
-  readonly parameters: string;
-  /** The provider of the masters' network, unless it is the default one. */
-  readonly provider?: TerraformProvider;
-}
+import { ClusterSecrets, SecretsLocation } from "./cluster-secrets";
 
 /** A closed cluster stores nothing else below its prefix, so `/mesos` and `/mesos/staging` do not collide. */
 const FOLDERS = ["frameworks", "principals", "tls", "zookeeper"];
 
-/** The closed clusters of each app. */
-const clusters = new WeakMap<IConstruct, Cluster[]>();
-
 /** Warns if a different closed cluster of the app keeps its secrets in the same place. */
-export function warnAboutSharedParameters(cluster: Cluster): void {
-  const { root } = cluster.masters.node;
-  const all = clusters.get(root) ?? [];
-  clusters.set(root, all);
+export function warnAboutSharedParameters(cluster: SecretsLocation): void {
+  const all = ClusterSecrets.of(cluster.masters).locations;
   all.push(cluster);
   checkLater(cluster.masters, () => ({
     warnings: all
@@ -31,7 +18,7 @@ export function warnAboutSharedParameters(cluster: Cluster): void {
   }));
 }
 
-function overlap({ parameters: own }: Cluster, { masters, parameters }: Cluster): WarningDetails | undefined {
+function overlap({ parameters: own }: SecretsLocation, { masters, parameters }: SecretsLocation): WarningDetails | undefined {
   const isInside = (inner: string, outer: string) => FOLDERS.some((folder) => `${inner}/`.startsWith(`${outer}/${folder}/`));
   const effect =
     own === parameters
@@ -50,7 +37,7 @@ function overlap({ parameters: own }: Cluster, { masters, parameters }: Cluster)
 }
 
 /** Identifies a Parameter Store by its region and account. If the provider names no account, the same credentials mean the same account. */
-function storeOf({ masters, provider = providerFor(masters) }: Cluster): string {
+function storeOf({ masters, provider = providerFor(masters) }: SecretsLocation): string {
   const settings: ProviderSettings = provider?.toTerraform().provider.aws[0] ?? {};
   const { region, assume_role: roles = [], allowed_account_ids: allowed } = settings;
   const ofRole = /^arn:[^:]*:iam::(\d+):/.exec(String(roles.at(-1)?.role_arn))?.[1];

@@ -1,15 +1,18 @@
 import { Construct } from "constructs";
+import { attach } from "../../core/attach";
 import { TerraformStack } from "../../core/terraform";
 import { isUnresolved } from "../../machine/unresolved";
+
+const STATE = Symbol("JobDependencies");
 
 /** The dependencies between the jobs that one stack deploys to one service. */
 export class JobDependencies {
   /** @param service the `identity` of its API */
   public static of(scope: Construct, service: object): JobDependencies {
     const stack = TerraformStack.of(scope);
-    const byService = byStack.get(stack) ?? new Map<object, JobDependencies>();
-    const found = byService.get(service) ?? new JobDependencies();
-    byStack.set(stack, byService.set(service, found));
+    const byStack = attach(service, STATE, () => new Map<TerraformStack, JobDependencies>());
+    const found = byStack.get(stack) ?? new JobDependencies();
+    byStack.set(stack, found);
     return found;
   }
 
@@ -37,5 +40,3 @@ export class JobDependencies {
       );
   }
 }
-
-const byStack = new WeakMap<TerraformStack, Map<object, JobDependencies>>();

@@ -1,4 +1,4 @@
-import { Construct, IConstruct } from "constructs";
+import { Construct } from "constructs";
 import { program } from "../../bundler/program";
 import { ScalingGroup, scheduleText } from "../../contracts/manifests/scaling-group";
 import { AutoscalingGroup } from "../../core/aws";
@@ -10,6 +10,7 @@ import { MachineAccess } from "../../remote/machine-access";
 import { sharedText } from "../../terraform/shared-texts";
 import { lazyValue, renderTemplate } from "../../terraform/template";
 import { regionOf } from "../aws/location";
+import type { INodes } from "../nodes";
 import { impactTriggers } from "../updates/impact";
 import { MachineTemplate } from "./launch-template";
 import { addBaseRecord } from "./on-demand-base";
@@ -25,19 +26,21 @@ export const REPLACE_MACHINES = program(
   "terraform/replace-machines.sh",
 );
 
-const batchCalls = new WeakMap<IConstruct, () => LocalCall>();
-
-/** Makes the step of these nodes call `programs/api/renew.py` around each batch. The function runs during synthesis. */
-export function waitBetweenBatches(nodes: IConstruct, call: () => LocalCall): void {
-  batchCalls.set(nodes, call);
+/** How the step waits between two batches. Agents and Marathon set this after the step exists. */
+export interface BatchPause {
+  call?: () => LocalCall;
+  isRequired?: boolean;
 }
 
-const withApplications = new WeakSet<IConstruct>();
+/** Makes the step of these nodes call `programs/api/renew.py` around each batch. The function runs during synthesis. */
+export function waitBetweenBatches(nodes: INodes, call: () => LocalCall): void {
+  nodes._machines.batchPause.call = call;
+}
 
 /** Makes the step of these nodes fail if a master does not answer between batches. Otherwise, it continues with a warning. */
-export function requireBatches(nodes?: IConstruct): void {
+export function requireBatches(nodes?: INodes): void {
   if (nodes !== undefined) {
-    withApplications.add(nodes);
+    nodes._machines.batchPause.isRequired = true;
   }
 }
 
@@ -62,7 +65,7 @@ const LAUNCH_SECONDS = 2 * HOOKS.launch.heartbeatTimeout + 600;
  *
  * The provider's `instance_refresh` does not wait. After a failed refresh, the apply would have succeeded, and the next plan would be empty.
  */
-export function addReplacementStep(nodes: Construct, props: ReplacementStepProps): TerraformResource {
+export function addReplacementStep(nodes: Construct & INodes, props: ReplacementStepProps): TerraformResource {
   const { group, resource, prefix, access } = props;
   const { resource: template, digest } = props.template;
   if ((access?._aws?.profile ?? access?._aws?.roleArn) === undefined) {
@@ -95,8 +98,9 @@ export function addReplacementStep(nodes: Construct, props: ReplacementStepProps
     },
   );
   const variables = lazyValue(() => {
-    const call = batchCalls.get(nodes)?.();
-    const marathon = call && withApplications.has(nodes) ? { HAS_MARATHON: "yes" } : {};
+    const { batchPause } = nodes._machines;
+    const call = batchPause.call?.();
+    const marathon = call && batchPause.isRequired === true ? { HAS_MARATHON: "yes" } : {};
     return { ...environment, ...(call && callVariables(call, nodes)), ...marathon };
   });
 

@@ -12,6 +12,7 @@ import { checkBackup } from "../volumes/backup";
 import { BackupProps } from "../volumes/backup-props";
 import { CommonMachineOptions, DefaultSetting } from "./default-options";
 import { outboundSettings } from "./outbound-settings";
+import { ScopeDefaults, ScopeSettings } from "./scope-settings";
 
 /** Defaults of machines. Each property except `vendorKeys` has the same meaning as the machine option with its name. */
 export interface MachineDefaultsProps extends CommonMachineOptions {
@@ -85,24 +86,6 @@ const SETTING: ValueType = {
 
 const KEY = text(KMS_KEY_ARN, "the ARN of a key, not of an alias", "arn:aws:kms:<region>:<account>:key/<id>");
 
-interface ScopeDefaults {
-  readonly path: string;
-  /** The values without those of outer scopes. */
-  readonly values: MachineDefaultsProps;
-  readonly keys: VendorKeys;
-}
-
-const DEFAULTS = new WeakMap<IConstruct, ScopeDefaults>();
-
-/** The defaults that `applyTo()` has given to the components of some masters. */
-const DEFAULTS_OF_MASTERS = new WeakMap<IConstruct, MachineDefaults>();
-
-/** The masters of each component with dedicated machines. */
-const MASTERS = new WeakMap<IConstruct, IConstruct>();
-
-/** Path of the first construct in or below a scope that has read its defaults. */
-const READERS = new WeakMap<IConstruct, string>();
-
 /**
  * Sets the defaults of all machines, volumes, and builds in its scope, such as an app, a stack, or your own construct. Create it before them.
  *
@@ -125,11 +108,11 @@ export class MachineDefaults extends Construct {
     super(scope, id);
     props = checkProperties(this, "MachineDefaultsProps", props);
     const { path } = this.node;
-    const first = DEFAULTS.get(scope);
+    const settings = ScopeSettings.of(scope);
+    const { defaults: first, firstReader: reader } = settings;
     if (first !== undefined) {
       throw new ConfigurationError(path, { what: `the scope already has the defaults ${first.path}`, fix: "combine the two" });
     }
-    const reader = READERS.get(scope);
     if (reader !== undefined) {
       throw new ConfigurationError(path, {
         what: `defaults cannot apply to ${reader}, which already exists`,
@@ -139,7 +122,7 @@ export class MachineDefaults extends Construct {
     // Reports mistakes here, and not at the first machine.
     outboundSettings(path, props);
     withDefaults(this, props);
-    DEFAULTS.set(scope, { path, values: props, keys: resolveVendorKeys(path, props.vendorKeys) });
+    settings.defaults = { path, values: props, keys: resolveVendorKeys(path, props.vendorKeys) };
   }
 
   /**
@@ -156,22 +139,22 @@ export class MachineDefaults extends Construct {
         fix: "pass a MesosMasters",
       });
     }
-    DEFAULTS_OF_MASTERS.set(masters, this);
+    ScopeSettings.of(masters).clusterDefaults = this;
   }
 }
 
 /** Lets the machines of a component find the defaults that apply to its masters. */
 export function followDefaultsOf(component: IConstruct, masters: IConstruct | undefined): void {
   if (masters !== undefined) {
-    MASTERS.set(component, masters);
+    ScopeSettings.of(component).masters = masters;
   }
 }
 
 /** The defaults for a construct, with the weakest first. */
 function defaultsAround({ node: { scopes } }: IConstruct): ScopeDefaults[] {
-  const masters = scopes.flatMap((scope) => MASTERS.get(scope) ?? []);
-  const clusterScopes = masters.flatMap((each) => DEFAULTS_OF_MASTERS.get(each)?.node.scopes ?? []);
-  return [...new Set([...clusterScopes, ...scopes])].flatMap((scope) => DEFAULTS.get(scope) ?? []);
+  const masters = scopes.flatMap((scope) => ScopeSettings.of(scope).masters ?? []);
+  const clusterScopes = masters.flatMap((each) => ScopeSettings.of(each).clusterDefaults?.node.scopes ?? []);
+  return [...new Set([...clusterScopes, ...scopes])].flatMap((scope) => ScopeSettings.of(scope).defaults ?? []);
 }
 
 function merged(defaults: readonly ScopeDefaults[]): MachineDefaultsProps {
@@ -201,7 +184,9 @@ export function withDefaults<Options extends MachineDefaultsProps>(construct: IC
   checkValue(path, { ignoreDefaults }, SETTING);
   checkValue(path, { kmsKeyArn }, KEY);
   checkBackup(path, options.backup);
-  scopes.filter((scope) => !READERS.has(scope)).forEach((scope) => READERS.set(scope, path));
+  for (const scope of scopes) {
+    ScopeSettings.of(scope).firstReader ??= path;
+  }
 
   const defaults = defaultsAround(construct);
   const nearest = defaults.at(-1);

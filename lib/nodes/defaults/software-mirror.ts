@@ -2,6 +2,7 @@ import { existsSync } from "node:fs";
 import { Construct, IConstruct } from "constructs";
 import { MirrorLocal, ObjectsLocal } from "../../contracts/manifests/locals";
 import { DEFAULT_LOCK_FILE, Lock, objectUrl, readLock, requirementsOf } from "../../contracts/software/lock-file";
+import { attach } from "../../core/attach";
 import { checkLater } from "../../core/check-later";
 import { COMMAND } from "../../core/command";
 import { ConfigurationError, ErrorDetails } from "../../core/errors";
@@ -28,11 +29,23 @@ export interface SoftwareMirrorProps {
 /** A new stack lacks dozens of entries. */
 const TITLES_SHOWN = 5;
 
-const MIRRORS = new WeakMap<TerraformStack, { readonly path: string; readonly lock?: Lock }>();
+const STATE = Symbol("StackMirror");
+
+/** The `SoftwareMirror` of a stack, wherever it is in the stack's tree. */
+class StackMirror {
+  public static of(scope: IConstruct): StackMirror {
+    return attach(TerraformStack.of(scope), STATE, () => new StackMirror());
+  }
+
+  /** Undefined if the stack has no mirror. */
+  public path?: string;
+
+  public lock?: Lock;
+}
 
 /** The lock of a stack's mirror, if it has one. */
 export function lockOf(scope: IConstruct): Lock | undefined {
-  return MIRRORS.get(TerraformStack.of(scope))?.lock;
+  return StackMirror.of(scope).lock;
 }
 
 /**
@@ -52,12 +65,13 @@ export class SoftwareMirror extends Construct {
     const { path } = this.node;
     checkValue(path, { lockFile }, LOCK_FILE_PATH);
     const stack = TerraformStack.of(this);
-    const first = MIRRORS.get(stack);
-    if (first !== undefined) {
-      throw new ConfigurationError(path, { what: `the stack already has the mirror ${first.path}`, fix: "remove one of them" });
+    const mirror = StackMirror.of(stack);
+    if (mirror.path !== undefined) {
+      throw new ConfigurationError(path, { what: `the stack already has the mirror ${mirror.path}`, fix: "remove one of them" });
     }
     const lock = readLock(path, lockFile);
-    MIRRORS.set(stack, { path, lock });
+    mirror.path = path;
+    mirror.lock = lock;
     // Later nodes find the lock themselves.
     nodesIn(stack).forEach(({ _machines }) => _machines.useMirror(lock));
     const local: MirrorLocal = { mesosConstructsMirror: { lockFile: renderTemplate(lockFile) } };

@@ -2,6 +2,7 @@ import { Construct } from "constructs";
 import { ImportedFramework } from "../../frameworks/imported-framework";
 import { IMarathonService } from "../../marathon";
 import { ApplicationRegistry } from "../../marathon/applications/application-registry";
+import { Routing } from "../../marathon/applications/proxies";
 import { MarathonApi, servicePortsOf } from "../../marathon/marathon-api";
 import { MesosMasters } from "../../mesos";
 import { IMetronomeService } from "../../metronome";
@@ -40,6 +41,7 @@ export function teamFrameworks(
     masters,
     isClosed: false,
     proxies: [teamProxy(published, marathon.connections)],
+    routing: new Routing(),
     // Only the machine knows the zones, so it adds their constraint.
     resilience: { zonesOf: () => 0 },
   };

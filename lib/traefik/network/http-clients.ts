@@ -4,7 +4,6 @@ import { checkLater } from "../../core/check-later";
 import { TerraformStack } from "../../core/terraform";
 import { hasToken } from "../../core/tokens";
 import { WarningDetails } from "../../core/warning-ids";
-import { applicationsBehind } from "../../marathon/applications/proxies";
 import { Workload } from "../../marathon/applications/workload";
 import { IMarathonService } from "../../marathon/marathon-service";
 import { IMesosAgentPool } from "../../mesos/cluster";
@@ -111,7 +110,7 @@ export class HttpClients {
     const { model, marathon, clientCidrs } = this.props;
     // Every worker has a default route, which matters only if Traefik has no other purpose.
     const isOnlyPrivate = model.publicHttps === undefined && model.tcpPorts.length === 0;
-    const routed = applicationsBehind(marathon._api?.proxies ?? []).find(
+    const routed = marathon._api?.routing.applications.find(
       (each) => this.hasPrivateRoute(each) && (isOnlyPrivate || each.routes !== undefined),
     );
     if (routed === undefined || clientCidrs !== undefined || this.hasInboundRule()) {

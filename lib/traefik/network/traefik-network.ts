@@ -2,7 +2,6 @@ import { Construct } from "constructs";
 import { Lb, LbListener, LbTargetGroupAttachment } from "../../core/aws";
 import { ConfigurationError } from "../../core/errors";
 import { lastingId } from "../../core/lasting-path";
-import { applicationsBehind } from "../../marathon/applications/proxies";
 import { ApplicationLoadBalancer } from "../../network/application-load-balancer";
 import { IClusterNetwork } from "../../network/cluster-network";
 import { ConnectionRule } from "../../network/connection-rule";
@@ -92,7 +91,7 @@ export function openPorts(
  */
 export function becomeProxyOfApplications(
   traefik: TraefikDiscovery,
-  { model, proxies, definitions, hasZone }: ResolvedTraefik,
+  { model, definitions, hasZone }: ResolvedTraefik,
   props: TraefikDiscoveryProps,
   resolving: ReadonlySet<MachineSet>,
 ): void {
@@ -114,8 +113,8 @@ export function becomeProxyOfApplications(
     tcp,
     admit: (application) => [tcp, http].forEach((clients) => clients.admit(application)),
   });
-  applicationsBehind(proxies).forEach((application) => proxy.admit(application));
-  proxies.push(proxy);
+  marathon._api?.routing.applications.forEach((application) => proxy.admit(application));
+  marathon._api?.proxies.push(proxy);
 }
 
 /** Only with `publicHttps`. */
