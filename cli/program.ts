@@ -1,6 +1,5 @@
 import { Command } from "commander";
 import { VERSION } from "../lib/contracts/stack/version";
-import { CDKTN } from "../lib/core/command";
 import { isForeignOutput } from "../lib/core/rehearsal";
 import { adoptCommand } from "./commands/adopt/command";
 import { checkCommand } from "./commands/check/command";
@@ -57,7 +56,7 @@ const GROUPS = {
 export function createProgram(): Command {
   const program = new Command("mesos-constructs")
     .description(
-      `Prepares and operates the clusters of synthesized stacks. Run ${CDKTN} synth first. ` +
+      "Prepares and operates the clusters of synthesized stacks. Synthesize your app first. " +
         "The region and the profile are those of the AWS provider, or else AWS_REGION and AWS_PROFILE.",
     )
     .version(VERSION, "--version", "print the version of the library")

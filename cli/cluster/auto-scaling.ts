@@ -1,4 +1,4 @@
-import { CDKTN } from "../../lib/core/command";
+import { cdkCommand } from "../../lib/core/command";
 import { callAws, checkAccount } from "../aws/instances";
 import { groupsOf } from "../collections";
 import { Failure } from "../failure";
@@ -43,7 +43,7 @@ export async function describeGroup(pool: ScalingPool): Promise<GroupState> {
   ]);
   if (groups.length === 0) {
     await checkAccount(pool);
-    throw new MissingGroup(`the Auto Scaling group ${groupName} does not exist`, `${CDKTN} deploy ${pool.nodes.stack.name}`);
+    throw new MissingGroup(`the Auto Scaling group ${groupName} does not exist`, cdkCommand("deploy", pool.nodes.stack.name));
   }
   const instances = await callAws<ReadonlyArray<readonly [id: string, state: string, address: string | null]>>(pool, [
     ...["ec2", "describe-instances", "--filters", `Name=tag:aws:autoscaling:groupName,Values=${groupName}`],

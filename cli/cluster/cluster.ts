@@ -3,7 +3,7 @@ import type { MoveLocal } from "../../lib/contracts/manifests/move";
 import type { ManifestLocal, NodesManifest } from "../../lib/contracts/manifests/nodes";
 import { poolHostname } from "../../lib/contracts/manifests/nodes";
 import type { OperationsManifest } from "../../lib/contracts/manifests/operations";
-import { CDKTN, COMMAND } from "../../lib/core/command";
+import { cdkCommand, COMMAND } from "../../lib/core/command";
 import { Failure } from "../failure";
 import { manifestsOf, repeatedStepsOf } from "../stacks/manifests";
 import { DEFAULT_OUTPUT, Stack, StackJson, StackOptions, stackReader } from "../stacks/stacks";
@@ -80,7 +80,7 @@ export class Cluster {
     for (const source of related(all, chosen)) {
       const { directory, json } = source.stack;
       if (directory === undefined) {
-        throw new Failure("the last synthesis failed", `correct its errors, and run ${CDKTN} synth again`);
+        throw new Failure("the last synthesis failed", `correct its errors, and run ${cdkCommand("synth")} again`);
       }
       const stack = stacks.get(directory) ?? new DeployedStack(directory, json.resource, repeatedStepsOf(source.stack));
       if (!stacks.has(directory)) {
@@ -103,7 +103,7 @@ export class Cluster {
       throw new Failure(
         `the state of ${[...stacks.values()].map(({ name }) => name).join(", ")} has no machines`,
         isMoving
-          ? `run ${COMMAND} reconfigure to move the cluster, or revert the code and run ${CDKTN} synth to work on the old hosts`
+          ? `run ${COMMAND} reconfigure to move the cluster, or revert the code and run ${cdkCommand("synth")} to work on the old hosts`
           : "deploy the stack, or run the command in the project and with the backend that deployed it",
       );
     }

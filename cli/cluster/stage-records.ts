@@ -1,6 +1,6 @@
 import { isDeepStrictEqual } from "node:util";
 import { MOVING, STAGE_PARAMETER, StageRecord } from "../../lib/contracts/voters/stages";
-import { CDKTN } from "../../lib/core/command";
+import { cdkCommand } from "../../lib/core/command";
 import { Failure } from "../failure";
 import { withoutEscapes } from "../stacks/manifests";
 import type { StackJson } from "../stacks/stacks";
@@ -66,7 +66,7 @@ export function checkSameVoters(cluster: Cluster): void {
   if (cluster.stacks.some(({ state, resources }) => stageRecordsIn(state).length === 0 && hasDistantVoters(state, resources))) {
     throw new Failure(
       "the synthesized stack has different voters than the cluster, so the command would misjudge their quorum",
-      `run ${cluster.command("reconfigure")} first, or revert that change and run ${CDKTN} synth`,
+      `run ${cluster.command("reconfigure")} first, or revert that change and run ${cdkCommand("synth")}`,
     );
   }
 }

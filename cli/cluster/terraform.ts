@@ -7,7 +7,7 @@ import { EARLY_CHECK_VARIABLE } from "../../lib/contracts/stack/early-check";
 import { parallelismFor } from "../../lib/contracts/stack/parallelism";
 import { unfitInstancesIn } from "../../lib/contracts/stack/unfit-instances";
 import { FORMAT, VERSION, VERSION_OUTPUT, VersionRecord } from "../../lib/contracts/stack/version";
-import { advised, CDKTN } from "../../lib/core/command";
+import { advised, cdkCommand } from "../../lib/core/command";
 import { Failure } from "../failure";
 import { parseOutput } from "../subprocess/json-output";
 import { ProcessOptions, startFailure, tryProcess, withFolder } from "../subprocess/subprocess";
@@ -56,7 +56,7 @@ export class Terraform {
     if (record !== undefined && record.format > FORMAT) {
       throw new Failure(
         `mesos-constructs ${record.version} deployed ${basename(this.directory)} in format ${record.format}, and version ${VERSION} reads only formats up to ${FORMAT}`,
-        `install version ${record.version} or later, and run ${CDKTN} synth again`,
+        `install version ${record.version} or later, and run ${cdkCommand("synth")} again`,
       );
     }
     this.deployedWith = record?.version;

@@ -1,4 +1,4 @@
-import { CDKTN } from "../../lib/core/command";
+import { cdkCommand } from "../../lib/core/command";
 import { Failure } from "../failure";
 import type { Cluster, Nodes } from "./cluster";
 
@@ -20,7 +20,7 @@ export function checkRestores(cluster: Cluster): void {
     if (paths.length > 0) {
       throw new Failure(
         `the restore of ${paths.join(" and ")} is not finished`,
-        `run ${CDKTN} deploy ${nodes.stack.name}, which creates the volumes from the snapshots, and the machines`,
+        `run ${cdkCommand("deploy", nodes.stack.name)}, which creates the volumes from the snapshots, and the machines`,
       );
     }
   }

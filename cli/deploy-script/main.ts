@@ -1,6 +1,6 @@
 /** What `npm run deploy` runs. Projects name the path of its bundle, build/cli/deploy.js, so that path must not change. */
 import { PLAIN_COMMAND } from "../../lib/core/command";
-import type { Cdk } from "../scaffold/scaffold";
+import type { Cdk } from "../../lib/core/project-scripts";
 import { printColored } from "../terminal/dialog";
 import { escapeUncaughtErrors, print, printError } from "../terminal/output";
 import { surviveWriteErrors } from "../terminal/streams";

@@ -1,4 +1,4 @@
-import { advised, COMMAND } from "../../lib/core/command";
+import { advised, cdkCommand, COMMAND } from "../../lib/core/command";
 import { printable } from "../terminal/escape";
 import { causeOf } from "./causes";
 import { DeploymentLog } from "./deployment-log";
@@ -54,8 +54,8 @@ function failureOf({ name, awaitsApproval, errors }: StackLog, { status, isInter
 
 function nextSteps(stacks: readonly StackLog[], log: DeploymentLog, { status, isInterrupted }: Ending): string[] {
   if (status === 0 && stacks.length > 0 && stacks.every((stack) => log.isDeployed(stack))) {
-    const names = stacks.map(({ name }) => name).join(" ");
-    return [`Health:       ${COMMAND} status`, `All outputs:  ${advised("npx cdktn")} output ${names}`];
+    const names = stacks.map(({ name }) => name);
+    return [`Health:       ${COMMAND} status`, `All outputs:  ${cdkCommand("output", ...names)}`];
   }
   const errors = stacks.flatMap((stack) => stack.errors);
   if (errors.some(({ title }) => /^Failed to (save|persist|serialize) state/.test(title))) {

@@ -1,5 +1,5 @@
 import { parallelismFor } from "../../lib/contracts/stack/parallelism";
-import { CDKTN } from "../../lib/core/command";
+import { cdkCommand } from "../../lib/core/command";
 import { Cluster, DeployedStack } from "../cluster/cluster";
 import { ClusterMachine } from "../cluster/cluster-machine";
 import { namesOf, rangesOf } from "../cluster/names";
@@ -88,7 +88,8 @@ export function commandFor({ cluster }: ClusterHealth, words: string, machines: 
 /** The command line that deploys a stack, with enough parallelism for its batches. */
 export function deployCommand({ nodes }: Cluster, stack: DeployedStack): string {
   const parallelism = parallelismFor(Math.max(0, ...nodes.flatMap((each) => (each.stack === stack ? each.batchSize : []))));
-  return `${CDKTN} deploy ${stack.name}${parallelism === undefined ? "" : ` --terraform-parallelism=${parallelism}`}`;
+  const options = parallelism === undefined ? [] : [`--terraform-parallelism=${parallelism}`];
+  return cdkCommand("deploy", stack.name, ...options);
 }
 
 function visibleQuorums({ quorums }: ClusterHealth): ClusterHealth["quorums"] {

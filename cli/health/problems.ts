@@ -1,4 +1,4 @@
-import { CDKTN } from "../../lib/core/command";
+import { cdkCommand } from "../../lib/core/command";
 import { CHECK_CREDENTIALS } from "../aws/aws-cli";
 import { ClusterMachine } from "../cluster/cluster-machine";
 import { namesOf } from "../cluster/names";
@@ -183,7 +183,7 @@ function outageOf(health: ClusterHealth, machine: ClusterMachine): [what: string
     return ["has an instance that is not in Terraform's state", ec2("terminate")];
   }
   if (health.isOff(machine) && unfinishedRestores(machine.nodes).length > 0) {
-    return ["the restore is not finished", () => `${CDKTN} deploy ${machine.nodes.stack.name}`];
+    return ["the restore is not finished", () => cdkCommand("deploy", machine.nodes.stack.name)];
   }
   if (health.isOff(machine)) {
     const power = health.powerOf(machine);

@@ -1,4 +1,4 @@
-import { CDKTN } from "../../lib/core/command";
+import { cdkCommand } from "../../lib/core/command";
 import { Cluster } from "../cluster/cluster";
 import { ClusterMachine } from "../cluster/cluster-machine";
 import { namesOf } from "../cluster/names";
@@ -57,7 +57,7 @@ function checkVotersKnown({ absentVoters }: Cluster): void {
   if (absentVoters.length > 0) {
     throw new Failure(
       `the state lacks the hosts of ${absentVoters.join(", ")}, so their deployment is running or has failed`,
-      `wait for it or run ${CDKTN} deploy, and run this command again`,
+      `wait for it or run ${cdkCommand("deploy")}, and run this command again`,
     );
   }
 }

@@ -1,6 +1,6 @@
 import { posix } from "node:path";
 import type { GeneratedSecret, SecretList } from "../../lib/contracts/secrets/secret-list";
-import { CDKTN } from "../../lib/core/command";
+import { cdkCommand } from "../../lib/core/command";
 import { Failure } from "../failure";
 import { Stack, StackJson } from "../stacks/stacks";
 
@@ -13,7 +13,7 @@ export function closedStacks(stacks: readonly Stack[]): Array<Stack & { readonly
   if (closed.length === 0) {
     throw new Failure(
       `found no closed cluster in ${stacks.map(({ name }) => name).join(", ")}`,
-      `set \`security\` on the masters, and run ${CDKTN} synth`,
+      `set \`security\` on the masters, and run ${cdkCommand("synth")}`,
     );
   }
   return closed;

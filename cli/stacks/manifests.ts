@@ -1,7 +1,7 @@
 import type { BuildLocal, MirrorLocal, ObjectsLocal, StepsLocal } from "../../lib/contracts/manifests/locals";
 import type { ManifestLocal, NodesManifest } from "../../lib/contracts/manifests/nodes";
 import type { PluginNeeds, PluginsLocal } from "../../lib/contracts/software/plugin-lock";
-import { CDKTN } from "../../lib/core/command";
+import { cdkCommand } from "../../lib/core/command";
 import { Failure } from "../failure";
 import { Stack } from "./stacks";
 
@@ -15,7 +15,7 @@ export function manifestsOf(stack: Stack): NodesManifest[] {
 }
 
 export function otherVersion(stack: string): Failure {
-  return new Failure(`a different version of mesos-constructs synthesized ${stack}`, `run ${CDKTN} synth again`);
+  return new Failure(`a different version of mesos-constructs synthesized ${stack}`, `run ${cdkCommand("synth")} again`);
 }
 
 /** Terraform addresses of the library's steps that follow new instances. Undefined if an older version synthesized the stack. */

@@ -4,7 +4,7 @@ import type { BuildLocal } from "../../lib/contracts/manifests/locals";
 import type { ManifestLocal } from "../../lib/contracts/manifests/nodes";
 import type { SecretList } from "../../lib/contracts/secrets/secret-list";
 import { REJECTED_STACKS } from "../../lib/contracts/software/rejected-stacks";
-import { CDKTN } from "../../lib/core/command";
+import { cdkCommand } from "../../lib/core/command";
 import { getOrCreate } from "../collections";
 import { Failure } from "../failure";
 
@@ -178,13 +178,13 @@ function readJson<Json>(file: string): Json {
   if (!existsSync(file)) {
     throw new Failure(
       `${file} does not exist`,
-      `run ${CDKTN} synth without --hcl. If you already have, go to the project's folder, or set --output`,
+      `run ${cdkCommand("synth")} without --hcl. If you already have, go to the project's folder, or set --output`,
     );
   }
   const text = readFileSync(file, "utf8");
   try {
     return JSON.parse(text);
   } catch {
-    throw new Failure(`${file} is not valid JSON`, `run ${CDKTN} synth again`);
+    throw new Failure(`${file} is not valid JSON`, `run ${cdkCommand("synth")} again`);
   }
 }

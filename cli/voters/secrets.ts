@@ -1,4 +1,4 @@
-import { CDKTN, COMMAND } from "../../lib/core/command";
+import { cdkCommand, COMMAND } from "../../lib/core/command";
 import { awsOf } from "../aws/account";
 import { Failure } from "../failure";
 import { secretsOf } from "../secrets/generated";
@@ -14,7 +14,7 @@ export async function checkSecrets(stacks: readonly Stack[]): Promise<void> {
     if (missing.length > 0) {
       throw new Failure(
         `the parameters ${shortList(missing)} do not exist`,
-        `run ${CDKTN} synth and ${COMMAND} create-secrets first`,
+        `run ${cdkCommand("synth")} and ${COMMAND} create-secrets first`,
       );
     }
   }

@@ -1,4 +1,5 @@
 // Every command that a message advises starts with a value of this file. Under `local run`, a plain command would reach the real cluster.
+import { CdkAction, cdkWords } from "./project-scripts";
 import { IS_REHEARSAL } from "./rehearsal";
 
 /** This key of the context is `true` if the command `local` synthesizes the app. */
@@ -27,7 +28,10 @@ export const SHORT_COMMAND = advised(PLAIN_COMMAND);
 /** How users start the library's command. */
 export const COMMAND = IS_REHEARSAL ? SHORT_COMMAND : NPX;
 
-export const CDKTN = advised("cdktn");
+/** How users run a subcommand of cdktn or cdktf. It depends on their project, so no deployed text may contain it. */
+export function cdkCommand(action: CdkAction, ...args: string[]): string {
+  return advised(cdkWords(action, args).join(" "));
+}
 
 export const AWS = advised("aws");
 

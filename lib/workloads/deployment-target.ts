@@ -1,6 +1,6 @@
 import { Construct } from "constructs";
 import type { ApiEndpoint } from "../contracts/programs/framework-inputs";
-import { CDKTN } from "../core/command";
+import { cdkCommand } from "../core/command";
 import { ConfigurationError, unresolvedValue } from "../core/errors";
 import { Fn, Lazy } from "../core/terraform";
 import { OperatingSystem } from "../machine/operating-system";
@@ -166,7 +166,7 @@ function candidatesOf({ _ssh: ssh }: MachineAccess, first: DeploymentTarget<obje
   return machines.length === 1 ? undefined : { list, hostnames: machines.map(({ hostname }) => hostname) };
 }
 
-const PASTE = `copy deployment_target from the service's output in \`${CDKTN} output\``;
+const PASTE = `copy deployment_target from the service's output in \`${cdkCommand("output")}\``;
 
 function parseTarget<Options>(path: string, framework: string, text = ""): DeploymentTarget<Options> {
   let target: Partial<DeploymentTarget<Options>> | null = null;

@@ -1,11 +1,6 @@
 import { Command } from "commander";
 import { createProgram } from "../../cli/program";
-
-/** A command and all visible commands below it. */
-function commandsFrom(command: Command): Command[] {
-  const visible = command.createHelp().visibleCommands(command);
-  return [command, ...command.commands.filter((each) => visible.includes(each)).flatMap(commandsFrom)];
-}
+import { commandsFrom, parsedCommand } from "../support/projects/command-line";
 
 const pathOf = (command: Command): string => (command.parent ? `${pathOf(command.parent)} ${command.name()}` : command.name());
 
@@ -16,19 +11,7 @@ function helpOf(command: Command): string {
   return text;
 }
 
-/** Parses a command line with the real options and arguments, and returns the command that would run. */
-function parsed(line: string): string {
-  const program = createProgram();
-  let chosen = "none";
-  for (const command of commandsFrom(program)) {
-    command.exitOverride().configureOutput({ writeErr: () => undefined });
-    if (command.commands.length === 0) {
-      command.action(() => void (chosen = pathOf(command)));
-    }
-  }
-  program.parse(line.split(" ").slice(1), { from: "user" });
-  return chosen;
-}
+const parsed = (line: string) => pathOf(parsedCommand(line.split(" ").slice(1)));
 
 const [PROGRAM, ...COMMANDS] = commandsFrom(createProgram());
 

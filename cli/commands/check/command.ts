@@ -1,6 +1,6 @@
 import { Command } from "commander";
 import { readLock } from "../../../lib/contracts/software/lock-file";
-import { CDKTN } from "../../../lib/core/command";
+import { cdkCommand } from "../../../lib/core/command";
 import { awsOf } from "../../aws/account";
 import { Failure } from "../../failure";
 import { unlockedPlugins } from "../../software/unlocked-plugins";
@@ -43,7 +43,7 @@ export function checkCommand(): Command {
 async function check(all: readonly Stack[], provider?: string): Promise<Finding[]> {
   const stacks = all.filter((stack) => manifestsOf(stack).length + buildsOf(stack).length > 0);
   if (stacks.length === 0) {
-    throw new Failure(`found no machines in ${all.map(({ name }) => name).join(", ")}`, `run ${CDKTN} synth again`);
+    throw new Failure(`found no machines in ${all.map(({ name }) => name).join(", ")}`, `run ${cdkCommand("synth")} again`);
   }
   const origins = new SoftwareChecks();
   const findings: Finding[] = [];

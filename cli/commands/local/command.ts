@@ -32,7 +32,7 @@ export function localCommand(): Command {
 
   local
     .command("run")
-    .description("run a command against the local cluster, such as: local run -- cdktn deploy")
+    .description("run a command against the local cluster, such as: local run -- npm run deploy")
     .usage("-- <command...>")
     .argument("<command...>", "a program and its arguments")
     .showHelpAfterError("Put -- before your command.")

@@ -9,7 +9,7 @@ import {
   readPluginLock,
   splitPlugin,
 } from "../../../lib/contracts/software/plugin-lock";
-import { CDKTN } from "../../../lib/core/command";
+import { cdkCommand } from "../../../lib/core/command";
 import { DOWNLOADS } from "../../../lib/machine/software/vendors";
 import { Failure } from "../../failure";
 import { changesBetween } from "../../software/changes";
@@ -52,7 +52,7 @@ async function lockPlugins(names: readonly string[], options: Options): Promise<
   if (all.length === 0) {
     throw new Failure(
       `found no JenkinsMesos with pluginNames in ${stacks.map(({ name }) => name).join(", ")}`,
-      `set pluginNames, and run ${CDKTN} synth again`,
+      `set pluginNames, and run ${cdkCommand("synth")} again`,
     );
   }
   for (const needs of all) {
@@ -87,7 +87,7 @@ function lock(needs: PluginNeeds, catalogue: Catalogue, update: boolean, synthes
   mkdirSync(dirname(lockFile), { recursive: true });
   writeLock(NAME, lockFile, { jenkinsPlugins: sortedByKey({ ...entries, [path]: { request, plugins } }) });
   print([`${path}: locked for Jenkins ${request.jenkins}`, ...changesBetween(before, plugins)].join("\n  "));
-  print(`Keep ${lockFile} in version control, and run ${CDKTN} synth again.`);
+  print(`Keep ${lockFile} in version control, and run ${cdkCommand("synth")} again.`);
   return plugins;
 }
 

@@ -1,5 +1,5 @@
 import { Command, InvalidArgumentError } from "commander";
-import { CDKTN, COMMAND } from "../../../lib/core/command";
+import { cdkCommand, COMMAND } from "../../../lib/core/command";
 import { awsOf, checkedLocation } from "../../aws/account";
 import { AwsCli } from "../../aws/aws-cli";
 import { checkLocation, locationOf } from "../../aws/location";
@@ -145,7 +145,7 @@ function parseTime(text: string): number {
 
 function targetOf(stack: Stack): Target[] {
   if (stack.directory === undefined) {
-    throw new Failure("the last synthesis failed", `correct its errors, and run ${CDKTN} synth again`);
+    throw new Failure("the last synthesis failed", `correct its errors, and run ${cdkCommand("synth")} again`);
   }
   const components = componentsOf(stack);
   return components.length === 0 ? [] : [{ stack, components, aws: awsOf(stack), terraform: new Terraform(stack.directory) }];

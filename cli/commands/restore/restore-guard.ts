@@ -1,4 +1,4 @@
-import { CDKTN } from "../../../lib/core/command";
+import { cdkCommand } from "../../../lib/core/command";
 import { ClusterMachine } from "../../cluster/cluster-machine";
 import { namesOf } from "../../cluster/names";
 import { stageRecordsIn } from "../../cluster/stage-records";
@@ -84,7 +84,7 @@ export class RestoreGuard {
     if (first.nodes.access === undefined) {
       throw new Failure(
         `${namesOf(machines)} may start only while ZooKeeper has its quorum, and the command cannot check that without \`access\``,
-        `check it yourself, and then run ${CDKTN} deploy ${first.nodes.stack.name}`,
+        `check it yourself, and then run ${cdkCommand("deploy", first.nodes.stack.name)}`,
       );
     }
     const obstacleIn = (health: ClusterHealth) => {

@@ -1,6 +1,6 @@
 import { readFileSync, statSync } from "node:fs";
 import { basename, resolve } from "node:path";
-import { CDKTN, terraformFor } from "../../../lib/core/command";
+import { cdkCommand, terraformFor } from "../../../lib/core/command";
 import { PlanJson } from "../../cluster/plan";
 import { MAX_ERROR_LENGTH, Terraform } from "../../cluster/terraform";
 import { Failure } from "../../failure";
@@ -23,11 +23,11 @@ interface SynthesizedStack {
 function synthesizedStacks({ output }: StackOptions, names: readonly string[]): SynthesizedStack[] {
   const parts = new Map(readStacks({ output }, names).map(({ directory, json }) => [directory, json]));
   if (parts.size === 0) {
-    throw new Failure(`${output} has no stacks`, `add one to the app, and run ${CDKTN} synth again`);
+    throw new Failure(`${output} has no stacks`, `add one to the app, and run ${cdkCommand("synth")} again`);
   }
   return [...parts].map(([directory, json]) => {
     if (directory === undefined) {
-      throw new Failure("the last synthesis failed", `correct its errors, and run ${CDKTN} synth again`);
+      throw new Failure("the last synthesis failed", `correct its errors, and run ${cdkCommand("synth")} again`);
     }
     const references = JSON.stringify(json).matchAll(/\bdata\.terraform_remote_state\.[\w-]+\.outputs\.([\w-]+)/g);
     const reads = [...new Set([...references].map(([, name]) => name))];

@@ -1,5 +1,5 @@
 import { FORMAT, VERSION, VERSION_OUTPUT, VersionRecord } from "../../../lib/contracts/stack/version";
-import { CDKTN } from "../../../lib/core/command";
+import { cdkCommand } from "../../../lib/core/command";
 import { failedChecks, PlanJson } from "../../cluster/plan";
 import { Failure } from "../../failure";
 import { StackJson } from "../../stacks/stacks";
@@ -38,7 +38,7 @@ export function failedReview(name: string, errors: readonly string[]): Review {
 /** A summary cuts the middle out of a long text, which in a whole refusal is the fix. A paragraph goes on after a colon. */
 const PARAGRAPH_END = /(?<!:)\n\n/;
 
-const UNSEEN_BLOCKS = `A plan does not show the provisioners of removed blocks. Run the command in the project, after ${CDKTN} synth, and name the plan's stack.`;
+const UNSEEN_BLOCKS = `A plan does not show the provisioners of removed blocks. Run the command in the project, after ${cdkCommand("synth")}, and name the plan's stack.`;
 
 /**
  * Each change is unknown, unless a step or a judgement says what it does.

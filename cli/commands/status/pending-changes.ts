@@ -1,5 +1,5 @@
 import { StageRecord, toleratedFailures } from "../../../lib/contracts/voters/stages";
-import { CDKTN } from "../../../lib/core/command";
+import { cdkCommand } from "../../../lib/core/command";
 import { Cluster, DeployedStack } from "../../cluster/cluster";
 import { ClusterMachine } from "../../cluster/cluster-machine";
 import { outdatedIn } from "../../cluster/outdated";
@@ -115,7 +115,7 @@ export function stageProblemsOf(cluster: Cluster, stack: DeployedStack): Problem
   const records = stageRecordsIn(stack.state);
   if (records.length === 0 && lacksCurrentStage(stack)) {
     const what = "it was synthesized for a step of a finished change of voters, so this report can be wrong";
-    return [warning(stack.name, what, () => `${CDKTN} synth`)];
+    return [warning(stack.name, what, () => cdkCommand("synth"))];
   }
   return records.map((record) => warning(record.nodes, stageText(record), () => cluster.command("reconfigure")));
 }

@@ -1,4 +1,4 @@
-import { CDKTN } from "../../../lib/core/command";
+import { cdkCommand } from "../../../lib/core/command";
 import {
   GroupState,
   isEmpty,
@@ -111,7 +111,7 @@ async function refreshProblems({ cluster }: ClusterHealth, pool: ScalingPool, gr
   }
   if (group.outdated.length > 0 && refresh !== undefined && refresh.status !== "Successful") {
     const what = `an instance refresh stopped with ${group.outdated.length} outdated machines left: ${refresh.reason}`;
-    return [warning(name, what, () => `correct or undo the change, and run ${CDKTN} deploy ${nodes.stack.name}`)];
+    return [warning(name, what, () => `correct or undo the change, and run ${cdkCommand("deploy", nodes.stack.name)}`)];
   }
   return group.outdated.map((member) =>
     warning(member, "outdated: configuration", () => cluster.command("replace", nodes.stack)),

@@ -1,4 +1,4 @@
-import { CDKTN } from "../../../lib/core/command";
+import { cdkCommand } from "../../../lib/core/command";
 import { Backups, backupsOf, newerBackupIn, usableBackupsIn } from "../../backups/quorum-backups";
 import { Cluster, Nodes } from "../../cluster/cluster";
 import { ClusterMachine } from "../../cluster/cluster-machine";
@@ -211,7 +211,9 @@ function stepsFor(
     return [...stepsForHosts(health, machines, losses), ...checkSilent(health, silent)];
   }
   if (machines.length > 0 && unfinishedRestores(nodes).length > 0) {
-    return [{ what: "Create the volumes from `snapshotIds`, and the machines.", command: `${CDKTN} deploy ${nodes.stack.name}` }];
+    return [
+      { what: "Create the volumes from `snapshotIds`, and the machines.", command: cdkCommand("deploy", nodes.stack.name) },
+    ];
   }
   // The restore brings back all members, but it can compare only survivors that run.
   const others = machines.filter((machine) => !losses.some(({ quorum }) => quorum.members.has(machine)));

@@ -1,4 +1,4 @@
-import { CDKTN } from "../../../lib/core/command";
+import { cdkCommand } from "../../../lib/core/command";
 import { Backup, Backups, describeSnapshots, newerBackupIn, usableBackupsIn } from "../../backups/quorum-backups";
 import { namesOf } from "../../cluster/names";
 import { awsCommand } from "../../cluster/remote";
@@ -136,7 +136,7 @@ function keepWorkingMembers(health: ClusterHealth, suspected: SuspectedLoss, all
       return awsCommand(absent, `ec2 start-instances --instance-ids ${health.instanceOf(absent)?.id}`);
     case "shutting-down":
     case "terminated":
-      return `${CDKTN} deploy ${nodes.stack.name}`;
+      return cdkCommand("deploy", nodes.stack.name);
     default:
       return inShell(`sudo service ${service} restart`)([absent]);
   }

@@ -1,4 +1,4 @@
-import { CDKTN } from "../../../../lib/core/command";
+import { cdkCommand } from "../../../../lib/core/command";
 import { CHECK_MODE } from "../../../../lib/in-place-update/preamble";
 import { DeployedStack } from "../../../cluster/cluster";
 import { ClusterMachine } from "../../../cluster/cluster-machine";
@@ -53,7 +53,10 @@ export function previewScript(check: string): string {
 function withoutWrapper(script: string): string {
   const start = script.indexOf(CHECK_MODE);
   if (start < 0) {
-    throw new Failure("a different version of the library has synthesized the stack", `run ${CDKTN} synth, and preview again`);
+    throw new Failure(
+      "a different version of the library has synthesized the stack",
+      `run ${cdkCommand("synth")}, and preview again`,
+    );
   }
   return script.slice(start);
 }

@@ -1,4 +1,4 @@
-import { CDKTN } from "../../../../lib/core/command";
+import { cdkCommand } from "../../../../lib/core/command";
 import { adoptedHostsOf, DeployedStack } from "../../../cluster/cluster";
 import { ClusterMachine } from "../../../cluster/cluster-machine";
 import { runScript } from "../../../cluster/remote";
@@ -29,7 +29,7 @@ export async function previewAdoption(options: StackOptions, names: readonly str
   if (previews.length === 0) {
     throw new Failure(
       `found no adopted hosts in ${names.join(", ") || options.output}`,
-      `set \`adopted: true\` on the ExistingHosts, and run ${CDKTN} synth`,
+      `set \`adopted: true\` on the ExistingHosts, and run ${cdkCommand("synth")}`,
     );
   }
   print(previewText(previews));
@@ -37,7 +37,7 @@ export async function previewAdoption(options: StackOptions, names: readonly str
   if (refused.length > 0) {
     throw new Failure(
       `the apply would change nothing, because ${shortList(refused)} cannot be adopted`,
-      `correct the stack or the hosts, run ${CDKTN} synth, and preview again`,
+      `correct the stack or the hosts, run ${cdkCommand("synth")}, and preview again`,
     );
   }
   if (stacks.some(({ json }) => json.variable?.[BLOCKING_VARIABLE] !== undefined)) {
@@ -58,7 +58,7 @@ type Runner = (host: ClusterMachine, script: string) => Promise<string>;
 
 export async function previewStack(stack: Stack, run: Runner): Promise<HostPreview[]> {
   if (stack.directory === undefined) {
-    throw new Failure("the last synthesis failed", `correct its errors, and run ${CDKTN} synth again`);
+    throw new Failure("the last synthesis failed", `correct its errors, and run ${cdkCommand("synth")} again`);
   }
   const deployed = new DeployedStack(stack.directory, stack.json.resource);
   const hosts = await adoptedHostsOf(stack, deployed);
