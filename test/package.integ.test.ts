@@ -99,7 +99,8 @@ describeUnless(registry ? [] : ["an npm registry"], "the npm package", () => {
       expect(await project.shell("npm test")).toMatch(/Snapshots: +2 passed, 2 total/);
       expect(readdirSync(project.folder)).not.toContain("cdktf.out");
 
-      expect(await project.shell("npm run synth")).toContain("cdktn synth");
+      expect(await project.shell("npm run machines")).toContain("cdktn synth");
+      expect(project.read("machines.out/my-cluster/my-cluster-master-1/cloud-config.yaml")).toContain("#cloud-config");
       expect(SynthesizedCluster.fromJson(project.read(STACK)).settings["Cluster/Hello"]).toContain("instances: 2");
       await expectEarlyCheck(project);
     });

@@ -1,3 +1,6 @@
+import { satisfies } from "semver";
+import { Cdk, cdkScripts } from "../../lib/core/project-scripts";
+
 /** The project's `.prettierrc` has the same width. */
 export const WIDTH = 130;
 
@@ -51,9 +54,38 @@ process.env.CDKTF_OUTDIR = outdir;
 afterAll(() => rmSync(outdir, { recursive: true }));
 `;
 
+/** The folder that `npm run machines` replaces. */
+export const MACHINES_OUTPUT = "machines.out";
+
+const WRITE_MACHINES = `// Writes each machine's cloud-config and files into ${MACHINES_OUTPUT}. Run it with: npm run machines
+import { readFileSync, rmSync } from "node:fs";
+import { SynthesizedCluster } from "mesos-constructs";
+
+const read = (path: string) => readFileSync(path, "utf8");
+const { output = "cdktf.out" } = JSON.parse(read("cdktf.json"));
+const { stacks } = JSON.parse(read(\`\${output}/manifest.json\`));
+
+rmSync("${MACHINES_OUTPUT}", { recursive: true, force: true });
+
+for (const name of Object.keys(stacks)) {
+  const folder = \`${MACHINES_OUTPUT}/\${name}\`;
+  try {
+    const cluster = SynthesizedCluster.fromJson(read(\`\${output}/stacks/\${name}/cdk.tf.json\`));
+    cluster.writeTo(folder);
+    cluster.machines.forEach((machine) => console.log(\`Wrote \${folder}/\${machine.name}\`));
+  } catch (error) {
+    if (!String(error).includes("must define machines")) {
+      throw error;
+    }
+    console.log(\`The stack \${name} has no machines.\`);
+  }
+}
+`;
+
 const IGNORED = `node_modules/
 cdktf.out/
 cdktf.log
+${MACHINES_OUTPUT}/
 
 # Keep the state in a safe place, or in a backend.
 terraform.*.tfstate*
@@ -61,8 +93,13 @@ terraform.*.tfstate*
 
 const TOOLS = ["@swc/core", "@swc/jest", "@types/jest", "@types/node", "jest", "tsx", "typescript"];
 
-/** The command that synthesizes and deploys an app. */
-export type Cdk = "cdktn" | "cdktf";
+/** The oldest version of Node.js that cdktn supports. */
+export const CDKTN_NODE = "22.19";
+
+/** The command that a new project gets. */
+export function cdkFor(nodeVersion: string): Cdk {
+  return satisfies(nodeVersion, `>=${CDKTN_NODE}`) ? "cdktn" : "cdktf";
+}
 
 /** What differs between the `package.json` files of projects. */
 export interface PackageOptions {
@@ -74,7 +111,7 @@ export interface PackageOptions {
 
 /** The files that every project has. The packages have the versions that the library is tested with. */
 export function scaffold(stackName: string, library: LibraryPackage, options: PackageOptions = {}): Record<string, string> {
-  const { cdk = "cdktn", imports = [], scripts } = options;
+  const { cdk = cdkFor(process.version), imports = [], scripts } = options;
   const versionsOf = (names: readonly string[]) =>
     Object.fromEntries([...names].sort().map((name) => [name, library.devDependencies[name]]));
 
@@ -82,7 +119,7 @@ export function scaffold(stackName: string, library: LibraryPackage, options: Pa
     "package.json": json({
       name: `${stackName}-stack`,
       private: true,
-      scripts: { test: "tsc && jest", ...scripts },
+      scripts: { test: "tsc && jest", ...cdkScripts(cdk), machines: `${cdk} synth && tsx write-machines.ts`, ...scripts },
       dependencies: { ...versionsOf(imports), [library.name]: `file:${archiveName(library)}` },
       devDependencies: versionsOf([...TOOLS, `${cdk}-cli`]),
       prettier: { printWidth: WIDTH },
@@ -108,6 +145,7 @@ export function scaffold(stackName: string, library: LibraryPackage, options: Pa
     "jest.config.json": json({ transform: { "\\.ts$": "@swc/jest" }, setupFilesAfterEnv: ["./jest.setup.js"] }),
     "jest.setup.js": JEST_SETUP,
     "main.test.ts": TEST,
+    "write-machines.ts": WRITE_MACHINES,
     ".gitignore": IGNORED,
   };
 }

@@ -1,50 +1,34 @@
 import { spawn } from "child_process";
 import { once } from "events";
-import { mkdtempSync } from "fs";
+import { existsSync, mkdirSync, readFileSync } from "fs";
 import { AddressInfo, connect, createServer } from "net";
 import { join } from "path";
 import { text } from "stream/consumers";
 import { setTimeout } from "timers/promises";
-import * as cdktf from "cdktf";
-import { transformSync } from "esbuild";
 import { estimate } from "../../cli/commands/cost/estimate";
 import { checkChoices, Choices, MONTHLY_DOLLARS } from "../../cli/commands/init/choices";
+import { nextSteps } from "../../cli/commands/init/next-steps";
 import { projectFiles } from "../../cli/commands/init/project";
-import { writeFiles } from "../../cli/scaffold/write-files";
 import { readStacks } from "../../cli/stacks/stacks";
 import * as library from "../../lib";
 import libraryPackage from "../../package.json";
-import { temporaryFolder } from "../support/tools";
+import { runIn, runProject } from "../support/projects/run-project";
 
 const LONGEST_NAME = "a".repeat(24);
 const CHOICES = { name: "prod", region: "eu-west-1" };
 const FILES = projectFiles(CHOICES, libraryPackage, "v22.19.0");
 
-const scratch = temporaryFolder();
-
-/** Runs the `main.ts` of a new project. */
-function synthesize(choices: Choices): { stack: cdktf.TerraformStack; output: string } {
-  const folder = mkdtempSync(join(scratch, "project-"));
-  const output = join(folder, "cdktf.out");
-  const files = projectFiles(choices, libraryPackage, process.version);
-  writeFiles(folder, Object.entries(files));
-
-  const App = cdktf.App.bind(undefined, { outdir: output, context: JSON.parse(files["cdktf.json"]).context });
-  const load = (name: string) => ({ cdktf: { ...cdktf, App }, "mesos-constructs": library })[name] ?? jest.requireActual(name);
-  const { code } = transformSync(files["main.ts"], { loader: "ts", format: "cjs" });
-  const stack = new Function("require", "module", "__dirname", `${code}return stack;`)(load, {}, folder);
-  return { stack, output };
-}
+const synthesize = (choices: Choices) => runProject(projectFiles(choices, libraryPackage, process.version));
 
 test.each([
   ["trial", []],
   ["production", [expect.stringContaining("[ack: alarms-without-actions]")]],
 ] as const)("the %s size costs what init says, and has no avoidable warning", (size, warnings) => {
-  const { stack, output } = synthesize({ ...CHOICES, name: LONGEST_NAME, trial: size === "trial" });
+  const { stacks, output } = synthesize({ ...CHOICES, name: LONGEST_NAME, trial: size === "trial" });
   const { most } = estimate(readStacks({ output }, []), undefined);
 
   expect(MONTHLY_DOLLARS[size]).toBe(Math.ceil(most / 10) * 10);
-  expect(library.SynthesizedCluster.fromStack(stack).warnings).toEqual(warnings);
+  expect(library.SynthesizedCluster.fromStack(...stacks).warnings).toEqual(warnings);
 });
 
 test.each([{ name: `${LONGEST_NAME}a` }, { name: "1st" }, { name: "prod-" }, { region: "us-west-1" }])(
@@ -57,6 +41,42 @@ test.each([{ name: `${LONGEST_NAME}a` }, { name: "1st" }, { name: "prod-" }, { r
 
 test.each(["ap-southeast-2", "eu-north-1", "il-central-1", "us-gov-west-1"])("accepts the region %s", (region) => {
   expect(() => checkChoices({ name: LONGEST_NAME, region })).not.toThrow();
+});
+
+test.each([
+  ["v20.9.0", "cdktf"],
+  ["v22.18.0", "cdktf"],
+  ["v22.19.0", "cdktn"],
+])("with Node.js %s, installs %s, says so, and lists the scripts that use it", (version, cdk) => {
+  const manifest = projectFiles(CHOICES, libraryPackage, version)["package.json"];
+  const { scripts, devDependencies } = JSON.parse(manifest);
+  const printed = nextSteps(CHOICES, version);
+
+  expect(devDependencies).toHaveProperty(`${cdk}-cli`);
+  expect(new Set(JSON.stringify(scripts).match(/cdkt[nf]/g))).toEqual(new Set([cdk]));
+  expect(printed).toContain(`The scripts use ${cdk},`);
+  expect(printed.match(/(?<=npm (run )?)(?!run)\w+/g)?.sort()).toEqual(Object.keys(scripts).sort());
+});
+
+test("the script machines writes the machines of all stacks, and removes former ones", () => {
+  const moreStacks = `const staging = new TerraformStack(app, "staging");
+new AwsProvider(staging, "aws", { region: "eu-west-1" });
+new MesosCluster(staging, "Cluster", { name: "staging", trial: true });
+new TerraformStack(app, "empty");
+app.synth();`;
+  const { folder } = runProject({ ...FILES, "main.ts": FILES["main.ts"].replace("app.synth();", moreStacks) });
+  const former = join(folder, "machines.out/prod/prod-master-4");
+  mkdirSync(former, { recursive: true });
+  const log = jest.fn();
+
+  runIn(folder, FILES["write-machines.ts"], { console: { log } });
+
+  for (const machine of ["machines.out/prod/prod-master-3", "machines.out/staging/staging-master-1"]) {
+    expect(readFileSync(join(folder, machine, "cloud-config.yaml"), "utf8")).toMatch(/^#cloud-config$/m);
+    expect(log).toHaveBeenCalledWith(`Wrote ${machine}`);
+  }
+  expect(existsSync(former)).toBe(false);
+  expect(FILES[".gitignore"]).toContain("machines.out/\n");
 });
 
 async function freePort(): Promise<number> {

@@ -37,7 +37,7 @@ export function adoptCommand(): Command {
     .addOption(
       new Option(
         "--preview",
-        "in the project, after cdktn synth: show what the first apply would change; exits with 1 if it would refuse",
+        "in the project, after npm run synth: show what the first apply would change; exits with 1 if it would refuse",
       ).conflicts(["out", "sshConfig", "acceptNewHostKeys"]),
     )
     .action((names: string[], _, command: Command) => {

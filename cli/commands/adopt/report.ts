@@ -20,12 +20,12 @@ export interface Findings {
 const NEXT_STEPS = `\`\`\`sh
 npm install
 npm test                                          # checks the types, and saves a snapshot of all machines
-npx cdktn synth
+npm run synth
 npx --no-install mesos-constructs adopt --preview # shows each file that would change, and changes nothing
-npx cdktn deploy                                  # one rolling update
+npm run deploy                                    # one rolling update
 \`\`\`
 
-You need Node.js 22.19 and Terraform 1.7, or later versions. With Node.js 20, run \`npm install --save-dev cdktf-cli@0.21\`, and type \`cdktf\` in place of \`cdktn\`.
+You need Terraform 1.7 or later.
 
 **Read the definitions and \`main.ts\` before you commit them.** The command finds passwords only by their names, their usual forms, and their randomness. Then commit this folder, with the \`.tgz\` file of the library. Keep the Terraform state that the
 first apply creates.`;

@@ -49,5 +49,5 @@ async function init(folder: string, choices: Choices): Promise<void> {
   print(`Wrote ${Object.keys(files).length} files. Your stack is in main.ts.`);
 
   await install(folder);
-  print(nextSteps(choices));
+  print(nextSteps(choices, process.version));
 }

@@ -3,11 +3,18 @@ import { join } from "node:path";
 import { gunzipSync } from "node:zlib";
 import { Failure } from "../../failure";
 import { LIBRARY_ROOT, libraryArchive } from "../../scaffold/library-archive";
-import { archiveName, LibraryPackage } from "../../scaffold/scaffold";
+import { archiveName, LibraryPackage, MACHINES_OUTPUT } from "../../scaffold/scaffold";
 import { DEFAULT_OUTPUT } from "../../stacks/stacks";
 
-/** npm, jest, and the first synthesis would change these. */
-const WRITTEN_BY_TOOLS = ["node_modules", "package-lock.json", "npm-shrinkwrap.json", "__snapshots__", DEFAULT_OUTPUT];
+/** npm, jest, and the project's scripts would change these. */
+const WRITTEN_BY_TOOLS = [
+  "node_modules",
+  "package-lock.json",
+  "npm-shrinkwrap.json",
+  "__snapshots__",
+  DEFAULT_OUTPUT,
+  MACHINES_OUTPUT,
+];
 
 /** Throws an error if the project would overwrite something. Other files, such as a README, can stay. */
 export function checkFolder(folder: string, files: readonly string[]): void {

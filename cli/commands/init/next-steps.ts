@@ -1,18 +1,22 @@
 import { LOCAL } from "../../../lib/core/command";
+import { cdkFor, CDKTN_NODE, MACHINES_OUTPUT } from "../../scaffold/scaffold";
 import { columns } from "../../terminal/output";
 import { Choices, MONTHLY_DOLLARS } from "./choices";
 
 const COMMANDS = [
   ["npm test", "compare the cluster with its snapshot"],
   ["npm run synth", "write the Terraform stack into cdktf.out"],
+  ["npm run machines", `write each machine's cloud-config and files into ${MACHINES_OUTPUT}`],
   ["npm run cost", "estimate the monthly cost"],
   [`${LOCAL} up`, "boot the cluster on this computer, without AWS"],
+  ["npm run diff", "show the plan, and change nothing"],
   ["npm run deploy", "create the secrets in AWS, show the plan, and ask"],
+  ["npm run output", "show the deployed cluster's addresses"],
   ["npm run destroy", "delete the cluster"],
 ];
 
 /** The last output of the command. */
-export function nextSteps({ name, region, trial }: Choices): string {
+export function nextSteps({ name, region, trial }: Choices, nodeVersion: string): string {
   const commands = columns(COMMANDS).map((line) => `  ${line}`);
   const cost = trial
     ? `On AWS, this trial size costs about ${MONTHLY_DOLLARS.trial} US dollars a month, plus traffic and monitoring.\n` +
@@ -25,8 +29,17 @@ The project for ${name} in ${region} is ready. Commit it, including the .tgz fil
 
 ${commands.join("\n")}
 
+${installedCdk(nodeVersion)}
+
 Terraform's state will be the file terraform.${name}.tfstate, which git ignores.
 Keep it safe, or add a backend such as S3Backend before you deploy. A team needs a backend.
 
 ${cost}`;
+}
+
+function installedCdk(nodeVersion: string): string {
+  return cdkFor(nodeVersion) === "cdktn"
+    ? "The scripts use cdktn, the command of CDK Terrain, which is installed in the project."
+    : `The scripts use cdktf, because its successor cdktn needs Node.js ${CDKTN_NODE}, and you have ${nodeVersion}.\n` +
+        "Before you upgrade Node.js, see docs/upgrading.md#move-to-cdk-terrain.";
 }

@@ -1,5 +1,4 @@
-import { satisfies } from "semver";
-import { Cdk, LibraryPackage, scaffold } from "../../scaffold/scaffold";
+import { cdkFor, LibraryPackage, scaffold } from "../../scaffold/scaffold";
 import { Choices, MONTHLY_DOLLARS } from "./choices";
 
 /** Every agent has Python, so the first application needs no registry. */
@@ -34,24 +33,13 @@ with Server(("", int(os.environ["PORT0"])), Handler) as server:
 
 /** The texts of a new project, by file name. */
 export function projectFiles(choices: Choices, library: LibraryPackage, nodeVersion: string): Record<string, string> {
-  // cdktn does not support older versions of Node.js.
-  const cdk = satisfies(nodeVersion, ">=22.19") ? "cdktn" : "cdktf";
+  const cdk = cdkFor(nodeVersion);
+  const scripts = { cost: `${cdk} synth && ${library.name} cost` };
 
   return {
     "main.ts": mainText(choices),
     "hello.py": SERVER,
-    ...scaffold(choices.name, library, { cdk, imports: ["@cdktf/provider-aws", "cdktf"], scripts: scripts(cdk, library) }),
-  };
-}
-
-/** npm appends the user's arguments, such as `--auto-approve`, to the last command of a script. */
-function scripts(cdk: Cdk, { name: command }: LibraryPackage): Record<string, string> {
-  return {
-    synth: `${cdk} synth`,
-    cost: `${cdk} synth && ${command} cost`,
-    // Without exec, the shell would not wait after Ctrl-C.
-    deploy: `exec node node_modules/${command}/build/cli/deploy.js${cdk === "cdktf" ? " --cdktf" : ""}`,
-    destroy: `${cdk} destroy`,
+    ...scaffold(choices.name, library, { cdk, imports: ["@cdktf/provider-aws", "cdktf"], scripts }),
   };
 }
 

@@ -1,5 +1,5 @@
 import { spawnSync, SpawnSyncReturns } from "child_process";
-import { mkdtempSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from "fs";
+import { mkdirSync, mkdtempSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from "fs";
 import { join } from "path";
 import { gzipSync } from "zlib";
 import libraryPackage from "../../../package.json";
@@ -67,6 +67,12 @@ test("refuses files and broken links that it or npm would overwrite", () => {
   writeFileSync(join(folder, "package-lock.json"), "{}");
 
   expectRefusal([], "already has .gitignore, package-lock.json; run it in an empty folder");
+});
+
+test("refuses the folder that the script machines would delete", () => {
+  mkdirSync(join(folder, "machines.out"));
+
+  expectRefusal([], "already has machines.out");
 });
 
 test("refuses a different build under the package's name", () => {

@@ -121,7 +121,7 @@ test("the project type-checks, and has the format of Prettier", () =>
       noUnusedLocals: true,
     };
     const { options } = ts.convertCompilerOptionsFromJson(given, process.cwd());
-    const names = ["main.ts", "hosts.ts", "main.test.ts"];
+    const names = ["main.ts", "hosts.ts", "main.test.ts", "write-machines.ts"];
     const program = ts.createProgram(names, options);
     const errors = names.flatMap((name) => program.getSemanticDiagnostics(program.getSourceFile(name)));
     expect(errors.map(({ messageText }) => ts.flattenDiagnosticMessageText(messageText, " "))).toEqual([]);
