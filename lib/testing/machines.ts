@@ -1,4 +1,5 @@
 import { argumentLines } from "./argument-lines";
+import { cloudConfigOf } from "./from-text/user-data";
 import { naturalCompare, Pool, poolOf } from "./names";
 import { groupName } from "./network";
 import { scalingGroupIn } from "./scaling-groups";
@@ -33,6 +34,7 @@ function instanceIn(stacks: SynthesizedStacks, instance: SynthesizedResource): F
   const eni = interfaceOf(stacks, instance);
   return {
     contents,
+    cloudConfig: () => cloudConfigOf(instance),
     privateIp: pool === undefined ? eni && privateIp(eni) : "${each.value.private_ip}",
     pool,
     resources: resourcesOf(stacks, instance, eni, pool),

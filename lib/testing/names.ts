@@ -1,12 +1,12 @@
 import type { SynthesizedStacks, SynthesizedResource } from "./stacks";
 
 /** Created on first use, because it would slow down the import of the package. */
-let natural: Intl.Collator | undefined;
+let collatorCache: Intl.Collator | undefined;
 
 /** Sorts numbers in names by their value: zk-2 before zk-10. */
 export function naturalCompare(a: string, b: string): number {
-  natural ??= new Intl.Collator("en", { numeric: true });
-  return natural.compare(a, b);
+  collatorCache ??= new Intl.Collator("en", { numeric: true });
+  return collatorCache.compare(a, b);
 }
 
 /** Identical machines of one `for_each`. */

@@ -1,5 +1,6 @@
 import { ScalingGroup, scheduleText } from "../contracts/manifests/scaling-group";
 import { argumentLines } from "./argument-lines";
+import { cloudConfigOf } from "./from-text/user-data";
 import { naturalCompare } from "./names";
 import { groupName } from "./network";
 import { SynthesizedNodes, SynthesizedResource, SynthesizedStacks } from "./stacks";
@@ -68,6 +69,7 @@ export function scalingGroupIn(stacks: SynthesizedStacks, { scaling, resources }
   ];
   return {
     contents,
+    cloudConfig: () => cloudConfigOf(template),
     privateIp: "${private_ip}",
     scaling: { ...scaling, prefix: namePrefix.split(".")[0], name: namePrefix.replace(/-$/, "") },
     resources: lines.map((line) => withKeptValues(stacks, line)).sort(naturalCompare),

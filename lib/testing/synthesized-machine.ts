@@ -1,16 +1,19 @@
 import { mkdirSync, writeFileSync } from "fs";
 import { dirname, join, posix } from "path";
 import { ConfigurationError } from "../core/errors";
-import { readUserData } from "./from-text/user-data";
+import { asCloudConfig, CloudConfigTemplate, readUserData } from "./from-text/user-data";
 import { MachineContents, SynthesizedFile } from "./machine-contents";
 import { machineText } from "./machine-text";
 import { hostnamesOf, patternOf, Pool, Scaling } from "./names";
+import { readableCloudConfig } from "./readable-cloud-config";
 
 /** Properties of a machine that come from its stack. */
 export interface MachineInStack {
   /** Whether a machine in a different domain has the same host name. */
   readonly qualified?: boolean;
   readonly privateIp?: string;
+  /** A function, because reading it takes time, and snapshots do not need it. */
+  readonly cloudConfig?: () => CloudConfigTemplate;
   readonly pool?: Pool;
   readonly scaling?: Scaling;
   readonly resources?: readonly string[];
@@ -32,7 +35,8 @@ export interface FoundMachine extends MachineInStack {
  */
 export class SynthesizedMachine {
   /**
-   * Reads a machine from its user data, for example from EC2. A machine that boots from S3 has only its settings and services there.
+   * Reads a machine from its user data, for example from EC2. A machine that boots from S3 has only its settings and services there,
+   * and its `cloudConfig` is then the one that downloads the rest.
    *
    * @param userData complete, decoded user data, which start with `#cloud-config`, or with `## template: jinja` for an autoscaling pool
    * @param privateIp address of the machine, if it is known
@@ -46,7 +50,8 @@ export class SynthesizedMachine {
         fix: "use the complete, decoded text, which starts with #cloud-config",
       });
     }
-    return SynthesizedMachine._of(contents, { privateIp });
+    const cloudConfig = () => ({ text: asCloudConfig(userData), references: [] });
+    return SynthesizedMachine._of(contents, { privateIp, cloudConfig });
   }
 
   /** @internal */
@@ -119,6 +124,8 @@ export class SynthesizedMachine {
    */
   public readonly _securityGroups: readonly string[];
 
+  readonly #cloudConfig?: () => CloudConfigTemplate;
+
   private constructor(contents: MachineContents, inStack: MachineInStack) {
     const { qualified, privateIp, pool, scaling, resources = [], securityGroups = [] } = inStack;
     const host = (text: string) => (pool === undefined ? text : text.replaceAll("${each.key}", patternOf(pool)));
@@ -138,6 +145,20 @@ export class SynthesizedMachine {
     this._pool = pool;
     this._scaling = scaling;
     this._securityGroups = securityGroups;
+    this.#cloudConfig = inStack.cloudConfig;
+  }
+
+  /**
+   * The complete cloud-config of the first boot as YAML, even if the user data is compressed or downloads it from S3. Undefined for
+   * `ExistingHosts`, which a script sets up over SSH.
+   *
+   * Values that are known after apply appear as references, such as `${Cluster/Nodes/prod-master-1/interface.private_ip}`. All machines
+   * of a pool share one cloud-config. In a fixed pool, `${each.key}` is the host name.
+   *
+   * If your own files do not fit into user data, the cloud-config downloads them from S3, and only `files` has their content.
+   */
+  public get cloudConfig(): string | undefined {
+    return this.#cloudConfig && readableCloudConfig(this.#cloudConfig());
   }
 
   /**
@@ -173,8 +194,8 @@ export class SynthesizedMachine {
   }
 
   /**
-   * Writes the machine to a directory: its files below `rootfs/`, and the rest to `packages`, `services`, and `machine`. Does not delete other
-   * files. `machine` lists the permissions, and the written files have default permissions.
+   * Writes the machine to a directory: `cloudConfig` to `cloud-config.yaml`, its files below `rootfs/`, and the rest to `packages`,
+   * `services`, and `machine`. Does not delete other files. `machine` lists the permissions, and the written files have default permissions.
    *
    * @param directory output directory, which is created if necessary
    */
@@ -185,6 +206,10 @@ export class SynthesizedMachine {
     };
     for (const { path, content, base64 } of this.files) {
       write(`rootfs${posix.normalize(`/${path}`)}`, base64 ? Buffer.from(content, "base64") : content);
+    }
+    const { cloudConfig } = this;
+    if (cloudConfig !== undefined) {
+      write("cloud-config.yaml", cloudConfig);
     }
     write("packages", lines(this.packages));
     write("services", lines(Object.entries(this.services).map(([name, state]) => `${name}: ${state}`)));

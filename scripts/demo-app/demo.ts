@@ -16,6 +16,7 @@ import { checkIsolation, isolated, Stack, stackTexts } from "./isolation";
 import { keepRunning } from "./keep";
 import { report } from "./report";
 import { State } from "./state";
+import { completeCloudConfig } from "./stored-boot";
 
 const EXAMPLE = process.argv[2];
 const KEEP = process.argv[3] === "--keep";
@@ -113,9 +114,12 @@ async function deploy(stacks: readonly Stack[], cluster: SynthesizedCluster): Pr
       throw error;
     }
     setActivity("Reading the cluster from the emulated AWS");
-    const machines = running().map(({ userData, privateIp }) => SynthesizedMachine.fromUserData(userData, privateIp));
-    machines.forEach((machine) => machine.writeTo(join(MACHINES, machine.name)));
     const state = new State(DEPLOYMENT);
+    const objects = state.all("aws_s3_object").flatMap(({ content }) => content ?? []);
+    const machines = running().map(({ userData, privateIp }) =>
+      SynthesizedMachine.fromUserData(completeCloudConfig(userData, objects), privateIp),
+    );
+    machines.forEach((machine) => machine.writeTo(join(MACHINES, machine.name)));
     writeFileSync(OUTPUTS, outputs(state, environment));
     say(`\nThe cluster, read back from the emulated AWS and Terraform's state:\n${report(state, machines)}`);
     say(`The outputs, with the addresses of the services: ${relative(PROJECT, OUTPUTS)}`);
@@ -147,6 +151,7 @@ function showFiles({ diagram }: SynthesizedCluster, machines: readonly Synthesiz
   const folder = relative(PROJECT, MACHINES);
   writeFileSync(join(MACHINES, "cluster.mmd"), diagram);
   say(`A Mermaid diagram of the cluster: ${folder}/cluster.mmd`);
+  say(`The cloud-config of each machine in AWS: ${folder}/<machine>/cloud-config.yaml`);
   say(`The files of each machine: ${folder}/<machine>/rootfs/. For example: ls ${folder}/${machine}/rootfs/etc\n`);
 }
 

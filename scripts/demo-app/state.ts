@@ -8,6 +8,9 @@ interface Attributes {
     readonly type: string;
     readonly records: readonly string[] | null;
   };
+  readonly aws_s3_object: {
+    readonly content: string | null;
+  };
   readonly aws_security_group: {
     readonly id: string;
     readonly name: string;

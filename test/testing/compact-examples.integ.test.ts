@@ -1,9 +1,26 @@
 import { SynthesizedCluster } from "../../lib";
+import { describeUnless } from "../support/describe-unless";
+import { cloudConfigErrors, missingSchema } from "../support/formats/cloud-init-schema";
 import { expandText } from "../support/formats/expand-text";
 import { EXAMPLES, stacksOf } from "../support/scenarios/examples";
 
-test.each(Object.entries(EXAMPLES))("the compact text of %s expands to exactly its text", (_, create) => {
-  const { text, compactText } = SynthesizedCluster.fromStack(...stacksOf(create()));
-  expect(expandText(compactText)).toBe(text);
-  expect(compactText.length).toBeLessThan(text.length);
+describe.each(Object.entries(EXAMPLES))("the example %s", (_, create) => {
+  let cluster: SynthesizedCluster;
+
+  beforeAll(() => {
+    cluster = SynthesizedCluster.fromStack(...stacksOf(create()));
+  });
+
+  test("has a compact text that expands to exactly its text", () => {
+    const { text, compactText } = cluster;
+    expect(expandText(compactText)).toBe(text);
+    expect(compactText.length).toBeLessThan(text.length);
+  });
+
+  describeUnless(missingSchema, "has cloud-configs", () => {
+    test("that cloud-init's schema accepts", () => {
+      const inAws = cluster.machines.filter(({ resources }) => !resources.some((line) => line.startsWith("connection.")));
+      expect(inAws.flatMap(({ cloudConfig }) => cloudConfigErrors(String(cloudConfig)))).toEqual([]);
+    });
+  });
 });

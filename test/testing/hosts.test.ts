@@ -33,6 +33,7 @@ test("reads existing hosts, with their connection as resources", () => {
   expect(machine.file("/etc/mesos-master/ip").content).toBe("10.10.0.2\n");
   expect(machine.services).toEqual({ "mesos-agent": "masked", "mesos-master": "started", zookeeper: "started" });
   expect(machine.packages).toContain("python3");
+  expect(machine.cloudConfig).toBeUndefined();
   expect(machine.directories).toContain("/var/lib/zookeeper: 0750 zookeeper:zookeeper");
   expect([machine.volumes, cluster.dnsRecords]).toEqual([[], []]);
   expect(machine.resources).toEqual([

@@ -12,14 +12,27 @@ import { readStoredFiles } from "./machine-script";
 /** The expression for the zone of an interface, which lists all subnets. */
 const ZONE = /^lookup\(\{.*\}, \S+\.subnet_id, ""\)$/;
 
-/** Reads the user data of an instance or a launch template, with the files that it downloads from the stack's bucket. */
-export function contentsInUserData(resource: SynthesizedResource): MachineContents | undefined {
+/** A cloud-config with placeholders for the values that are unknown during synthesis. */
+export interface CloudConfigTemplate {
+  readonly text: string;
+  /** Expressions for the placeholders `reference:<index>`. */
+  readonly references: readonly string[];
+}
+
+/** The complete cloud-config of an instance or a launch template, from its user data or from the stack's bucket. */
+export function cloudConfigOf(resource: SynthesizedResource): CloudConfigTemplate {
   const references: string[] = [];
   // A name with a colon would change the meaning of the YAML.
   const text = joinParts(userDataParts(resource), (expression) =>
     placeholder(ZONE.test(expression) ? "zone" : `reference:${references.push(resource.readable(expression)) - 1}`),
   );
-  const contents = readUserData(storedCloudConfig(resource, text, references) ?? text, references);
+  return { text: storedCloudConfig(resource, text, references) ?? asCloudConfig(text), references };
+}
+
+/** Reads the user data of an instance or a launch template, with the files that it downloads from the stack's bucket. */
+export function contentsInUserData(resource: SynthesizedResource): MachineContents | undefined {
+  const { text, references } = cloudConfigOf(resource);
+  const contents = readUserData(text, references);
   if (contents === undefined) {
     return undefined;
   }
@@ -31,15 +44,20 @@ export function contentsInUserData(resource: SynthesizedResource): MachineConten
 
 /** The cloud-config that this user data downloads, if any. */
 function storedCloudConfig(resource: SynthesizedResource, text: string, references: readonly string[]): string | undefined {
-  const loader = text.includes(VALUES_FILE) ? readCloudConfig(asCloudConfig(text)) : undefined;
-  const file = loader?.files.find(({ path }) => path === VALUES_FILE);
-  if (loader === undefined || file === undefined) {
+  const loader = readLoader(text);
+  if (loader === undefined) {
     return undefined;
   }
-  const values = JSON.parse(file.content) as Record<string, string>;
   // The last checksum is that of the cloud-config.
-  const [, local] = [...shown(loader.firstBoot, references).matchAll(/sha256\(local\.([\w-]+)\)/g)].pop() ?? [];
-  return fillPlaceholders(resource.local(local), (name) => values[name]);
+  const [, local] = [...withReferences(loader.firstBoot, references).matchAll(/sha256\(local\.([\w-]+)\)/g)].pop() ?? [];
+  return fillPlaceholders(resource.local(local), (name) => loader.values[name]);
+}
+
+/** The commands of user data that downloads its cloud-config, and the values that it fills in. Undefined for other user data. */
+export function readLoader(text: string): { readonly firstBoot: string; readonly values: Record<string, string> } | undefined {
+  const loader = text.includes(VALUES_FILE) ? readCloudConfig(asCloudConfig(text)) : undefined;
+  const file = loader?.files.find(({ path }) => path === VALUES_FILE);
+  return loader && file && { firstBoot: loader.firstBoot, values: JSON.parse(file.content) as Record<string, string> };
 }
 
 /**
@@ -48,7 +66,7 @@ function storedCloudConfig(resource: SynthesizedResource, text: string, referenc
  * @param references expressions for the placeholders `reference:<index>`
  */
 export function readUserData(text: string, references: readonly string[] = []): CloudConfigContents | undefined {
-  const contents = readCloudConfig(asCloudConfig(text), (piece) => shown(piece, references));
+  const contents = readCloudConfig(asCloudConfig(text), (piece) => withReferences(piece, references));
   const note = text.split("\n", 4).find((line) => line.startsWith(SERVICES_NOTE));
   if (contents === undefined || note === undefined) {
     return contents;
@@ -61,11 +79,13 @@ export function readUserData(text: string, references: readonly string[] = []): 
   };
 }
 
-function shown(text: string, references: readonly string[]): string {
+/** Writes each placeholder as `${reference}`, or as `${name}` if it has no reference. */
+export function withReferences(text: string, references: readonly string[]): string {
   return fillPlaceholders(text, (name) => `\${${references[Number(name.replace("reference:", ""))] ?? name}}`);
 }
 
-function asCloudConfig(text: string): string {
+/** Replaces the boot values of a Jinja template with placeholders. */
+export function asCloudConfig(text: string): string {
   return text.startsWith(JINJA_HEADER) ? withoutJinja(text.slice(JINJA_HEADER.length)) : text;
 }
 

@@ -1,0 +1,57 @@
+import { readFileSync } from "fs";
+import { join } from "path";
+import { Testing } from "cdktf";
+import { parse } from "yaml";
+import { AgentScaling, MachineContent, MesosAgentPool, MesosMasters, SynthesizedCluster, ZooKeeperEnsemble } from "../../lib";
+import { CloudConfig } from "../../lib/cloud-init/cloud-config";
+import { placeholder } from "../../lib/machine/placeholders";
+import { readableCloudConfig } from "../../lib/testing/readable-cloud-config";
+import { newNetwork, newStack } from "../support/cluster";
+import { largeText } from "../support/inputs/large-content";
+import { temporaryFolder } from "../support/tools";
+
+describe.each([
+  ["user data", "{{ a }} ${b} %{c}\n"],
+  ["S3", largeText(0, 250)],
+])("a cloud-config in %s", (place, content) => {
+  const folder = temporaryFolder();
+  const stack = newStack();
+  const zooKeeper = new ZooKeeperEnsemble(stack, "ZooKeeper", { network: newNetwork(stack), size: 1 });
+  const masters = new MesosMasters(stack, "Masters", { zooKeeper, size: 1, hostnamePrefix: "master" });
+  const agents = new MesosAgentPool(stack, "Agents", { masters, size: 2 });
+  const workers = new MesosAgentPool(stack, "Workers", { masters, scaling: AgentScaling.between(1, 2) });
+  for (const { nodes, node } of [masters, agents, workers]) {
+    new MachineContent(stack, `Content${node.id}`, { nodes, files: [{ path: "/etc/ssl/own", content }] });
+  }
+  const cluster = SynthesizedCluster.fromStack(stack);
+
+  test.each([
+    ["master-1", "master-1"],
+    ["agents-####", "${each.key}"],
+    ["workers", "${hostname}.eu-west-1.compute.internal"],
+  ])("has all files of %s, with readable references", (name, hostname) => {
+    const { cloudConfig = "", files } = cluster.machine(name);
+    const config = parse(cloudConfig, { version: "1.1" }) as CloudConfig;
+    const byPath = (list: CloudConfig["write_files"]) => Object.fromEntries(list.map((file) => [file.path, file.content]));
+    expect(cloudConfig).toMatch(/^#cloud-config\n/);
+    expect(config.hostname).toBe(hostname);
+    expect(byPath(config.write_files)).toEqual({ ...byPath(files), "/etc/ssl/own": content });
+  });
+
+  test("is written beside the machine's files", () => {
+    cluster.writeTo(folder);
+    expect(readFileSync(join(folder, "master-1/cloud-config.yaml"), "utf8")).toBe(cluster.machine("master-1").cloudConfig);
+  });
+
+  test("can be read from the result of Testing.synth()", () => {
+    const json = Testing.synth(stack);
+    expect(json.includes("aws_s3_object")).toBe(place === "S3");
+    expect(SynthesizedCluster.fromJson(json).machine("master-1").cloudConfig).toContain("- path: /etc/ssl/own\n");
+  });
+});
+
+test.each(["- @", '- "@"', "- '@'", "- [@]", "- |-\n  @"])("a reference with YAML's syntax stays one string in %j", (yaml) => {
+  const text = yaml.replace("@", placeholder("reference:0"));
+  const shown = readableCloudConfig({ text, references: [`var.a ? "it's #1" :\n join("\\n", var.b)`] });
+  expect(parse(shown).flat()).toEqual([`\${var.a ? "it's #1" : join("\\n", var.b)}`]);
+});
