@@ -221,7 +221,7 @@ groups:
         annotations:
           description: >-
             Mesos cluster {{ $labels.cluster }}: Several masters lead, so two clusters probably have this clusterName, and one can
-            hide a failure of the other. Change clusterName in one of them, and run `npx cdktn deploy`.
+            hide a failure of the other. Change clusterName in one of them, and run `npm run deploy`.
 
       - alert: MesosNoMachines
         expr: absent(up{job="mesos"})

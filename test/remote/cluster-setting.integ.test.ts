@@ -1,5 +1,5 @@
 import { spawnSync } from "child_process";
-import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "fs";
+import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "fs";
 import { tmpdir } from "os";
 import { dirname, join } from "path";
 import { Fn, Lazy, TerraformLocal, TerraformStack, TerraformVariable, Testing } from "cdktf";
@@ -272,7 +272,9 @@ describe("Terraform", () => {
     denyAccess();
     failureOf("destroy");
     const manual = readFileSync(join(__dirname, "../../docs/troubleshooting.md"), "utf8");
-    paste(/^terraform state rm .*/m.exec(manual)?.[0] ?? "false");
+    mkdirSync(join(folder, "cdktf.out/stacks"), { recursive: true });
+    symlinkSync(folder, join(folder, "cdktf.out/stacks/my-cluster"));
+    paste(/^terraform [^`]*(?=^npm run destroy$)/m.exec(manual)?.[0] ?? "false");
     terraform("destroy", "-auto-approve", "-no-color");
     expect(terraform("state", "list")).toBe("");
   });
