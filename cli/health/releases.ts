@@ -1,4 +1,4 @@
-// What commands say about unfinished releases. `programs/api/open_releases.py` explains the danger.
+// What commands say about unfinished releases. `programs/api/releases/open_releases.py` explains the danger.
 import { Obstacle } from "../failure";
 import { shortList } from "../terminal/formats";
 

@@ -230,7 +230,7 @@ export function askForReleases(machine: ClusterMachine, { service, url }: Releas
   return ask(machine, "releases", { service, url });
 }
 
-/** The field `masters` in the input of `programs/api/mesos_client.py`, on one of the masters' machines. */
+/** The field `masters` in the input of `programs/api/masters/mesos_client.py`, on one of the masters' machines. */
 export function mastersInput({ fqdn }: ClusterMachine, checks: readonly HealthCheck[]): MastersEndpoint {
   const { url, names, tls, credential } = checks.find(({ kind }) => kind === "mesos-master") as MesosMasterHealth;
   if (lacksAuthority(tls)) {

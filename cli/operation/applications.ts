@@ -20,7 +20,7 @@ export function instanceCounts({ marathons }: ClusterHealth): InstanceCounts {
 
 /**
  * The applications that have fewer healthy instances than before. An application that was scaled down needs only its new number,
- * and a new application needs all of its instances. `programs/api/recovery.py` has the same rule for the drains of a deployment.
+ * and a new application needs all of its instances. `programs/api/draining/recovery.py` has the same rule for the drains of a deployment.
  * Instances whose persistent volumes are on agents that an operator has drained cannot return, so they do not count.
  */
 export function missingInstances(before: InstanceCounts, health: ClusterHealth): Problem[] {

@@ -84,7 +84,7 @@ export class DefinitionCatalogue {
   }
 
   /**
-   * Returns the rules that `programs/api/comparison.py` compares two definitions by: the fields that count, with their defaults. `*` stands for each
+   * Returns the rules that `programs/api/definitions/comparison.py` compares two definitions by: the fields that count, with their defaults. `*` stands for each
    * item of a list, `=` for a default that is a list or an object, and `~` for the range of numbers that the framework assigns in place of 0.
    *
    * @param assigned the first and the last number that the framework assigns to a field

@@ -120,7 +120,7 @@ export class DefinitionWriter {
   }
 
   /**
-   * Returns the variables of `secretEnv` with their references, which programs/api/secret_env.py replaces with values.
+   * Returns the variables of `secretEnv` with their references, which programs/api/definitions/secret_env.py replaces with values.
    *
    * @param others the other variables, by their property
    */

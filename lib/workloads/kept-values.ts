@@ -1,7 +1,7 @@
 import { ConfigurationError } from "../core/errors";
 import { hasToken } from "../core/tokens";
 
-/** A text in a definition that stands for the value that the framework has at the same place. programs/api/secret_env.py replaces it. */
+/** A text in a definition that stands for the value that the framework has at the same place. programs/api/definitions/secret_env.py replaces it. */
 export const KEEP_VALUE = "{{mesos-constructs:keep}}";
 
 export function keepsValues(definition: object): boolean {

@@ -7,10 +7,10 @@ import functools
 from typing import List, Optional
 
 from programs.api.aliases import Json
-from programs.api.comparison import format_value, normalize, without_empty
-from programs.api.deployment_status import Progress, log_addresses, statuses
-from programs.api.marathon_client import MarathonResource
-from programs.api.marathon_comparison import (
+from programs.api.definitions.comparison import format_value, normalize, without_empty
+from programs.api.releases.deployment_status import Progress, log_addresses, statuses
+from programs.api.frameworks.marathon_client import MarathonResource
+from programs.api.definitions.marathon_comparison import (
     UNORDERED_LISTS,
     autoscaled_counts,
     comparable,
@@ -18,11 +18,11 @@ from programs.api.marathon_comparison import (
     rules_of,
     wanted_definition,
 )
-from programs.api.marathon_counts import instance_counts, restarts_pod
-from programs.api.marathon_leader import Leader
-from programs.api.marathon_volumes import dropped_owners, require_consent
-from programs.api.rollback import roll_back, working_version
-from programs.api.step import Step, log, read_input
+from programs.api.frameworks.marathon_counts import instance_counts, restarts_pod
+from programs.api.frameworks.marathon_leader import Leader
+from programs.api.volumes.marathon_volumes import dropped_owners, require_consent
+from programs.api.releases.rollback import roll_back, working_version
+from programs.api.frameworks.step import Step, log, read_input
 
 ELECTION_RISK = "Until it ends, an election of Marathon, the masters, or ZooKeeper can make Marathon kill the old instances"
 

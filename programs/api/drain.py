@@ -13,20 +13,20 @@ import functools
 import time
 from typing import Dict, List, Optional, Set
 
-from programs.api.agents import Registration, agents_named, drain_state, has_tasks, is_disconnected, send_drain
+from programs.api.draining.agents import Registration, agents_named, drain_state, has_tasks, is_disconnected, send_drain
 from programs.api.aliases import Change, Json
-from programs.api.claiming_client import ClaimingClient
-from programs.api.ended_tasks import can_differ, last_updates, record_update, restart_reasons
-from programs.api.held_agents import begin_update, confirm_drains
-from programs.api.job_runs import JobGrace, JobsRunning, job_runs, wait_for_jobs
-from programs.api.mesos_client import RetryableError, agent_address, listing, used_resources
-from programs.api.new_ids import new_id_reason
-from programs.api.paused_agents import PausedAgents
-from programs.api.reconcile import one_request, reconcile
-from programs.api.recovery import Recovering, admit, check_recovery, forget_accepted, wait_for_applications
-from programs.api.schedule import UPDATE_MARK, format_time, read_windows, schedule_lock, window_start, write_windows
-from programs.api.shortfalls import Shortfall  # noqa: F401
-from programs.api.step import read_input
+from programs.api.masters.claiming_client import ClaimingClient
+from programs.api.draining.ended_tasks import can_differ, last_updates, record_update, restart_reasons
+from programs.api.draining.held_agents import begin_update, confirm_drains
+from programs.api.draining.job_runs import JobGrace, JobsRunning, job_runs, wait_for_jobs
+from programs.api.masters.mesos_client import RetryableError, agent_address, listing, used_resources
+from programs.api.draining.new_ids import new_id_reason
+from programs.api.draining.paused_agents import PausedAgents
+from programs.api.masters.reconcile import one_request, reconcile
+from programs.api.draining.recovery import Recovering, admit, check_recovery, forget_accepted, wait_for_applications
+from programs.api.masters.schedule import UPDATE_MARK, format_time, read_windows, schedule_lock, window_start, write_windows
+from programs.api.draining.shortfalls import Shortfall  # noqa: F401
+from programs.api.frameworks.step import read_input
 from programs.shared.operator_drains import is_held
 
 

@@ -2,10 +2,10 @@
 
 from typing import List, Tuple
 
-from programs.api.framework_client import FrameworkClient, Unavailable
-from programs.api.job_comparison import job_requests, schedules_of
-from programs.api.metronome_client import read_job
-from programs.api.step import Step, log, read_input
+from programs.api.frameworks.framework_client import FrameworkClient, Unavailable
+from programs.api.definitions.job_comparison import job_requests, schedules_of
+from programs.api.frameworks.metronome_client import read_job
+from programs.api.frameworks.step import Step, log, read_input
 
 
 def deploy_job(step):

@@ -9,9 +9,9 @@ import sys
 from typing import List, Optional
 
 from programs.api.aliases import Json
-from programs.api.framework_client import FrameworkClient, Unavailable
-from programs.api.metronome_client import read_job
-from programs.api.step import Step, log, read_input
+from programs.api.frameworks.framework_client import FrameworkClient, Unavailable
+from programs.api.frameworks.metronome_client import read_job
+from programs.api.frameworks.step import Step, log, read_input
 
 
 def remove_schedules(client, job):

@@ -6,8 +6,8 @@ import threading
 import time
 
 from programs.api.aliases import Json
-from programs.api.release_client import ReleaseClient
-from programs.api.release_mailbox import serve_mailbox
+from programs.api.releases.release_client import ReleaseClient
+from programs.api.releases.release_mailbox import serve_mailbox
 from programs.shared.daemon_settings import ZooKeeperUrl
 from programs.shared.lock_znode import with_lock_znode
 

@@ -21,7 +21,7 @@ def is_held(agent):
 
 def held_record_path():
     # type: () -> str
-    """The record of `api/held_agents.py`. In the master's work directory, it persists when the instance is replaced."""
+    """The record of `api/draining/held_agents.py`. In the master's work directory, it persists when the instance is replaced."""
     if not os.path.exists(WORK_DIR_FLAG):
         return "/var/lib/mesos-constructs/" + RECORD_NAME
     with open(WORK_DIR_FLAG) as flag:

@@ -6,12 +6,12 @@ import sys
 from programs.api.aliases import Json
 from programs.api.deploy import deploy
 from programs.api.job import deploy_job
-from programs.api.marathon_client import MarathonResource
-from programs.api.marathon_comparison import definition_changes
+from programs.api.frameworks.marathon_client import MarathonResource
+from programs.api.definitions.marathon_comparison import definition_changes
 from programs.api.remove_application import remove_application
 from programs.api.remove_job import remove_job
-from programs.api.secret_env import is_text, step_with_secrets
-from programs.api.step import Step, log, read_input
+from programs.api.definitions.secret_env import is_text, step_with_secrets
+from programs.api.frameworks.step import Step, log, read_input
 from programs.team.guard import check_request, decode_request
 from programs.team.inputs import program_input
 from programs.team.rules import Refused

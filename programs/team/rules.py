@@ -4,8 +4,8 @@ import json
 import re
 from typing import Any, Callable, Dict, Sequence
 
-from programs.api.kept_values import KEEP_VALUE
-from programs.api.secret_env import is_text
+from programs.api.definitions.kept_values import KEEP_VALUE
+from programs.api.definitions.secret_env import is_text
 
 Rule = Callable[[Any, str], None]
 

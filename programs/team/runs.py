@@ -4,10 +4,10 @@ import re
 from typing import NoReturn, Optional
 
 from programs.api.aliases import Json
-from programs.api.framework_client import FrameworkClient, Unavailable
-from programs.api.marathon_client import MarathonResource
-from programs.api.metronome_client import read_job
-from programs.api.step import Step, log
+from programs.api.frameworks.framework_client import FrameworkClient, Unavailable
+from programs.api.frameworks.marathon_client import MarathonResource
+from programs.api.frameworks.metronome_client import read_job
+from programs.api.frameworks.step import Step, log
 from programs.team.inputs import complete_application
 
 # As in lib/contracts/teams/request.ts.

@@ -11,10 +11,10 @@ import time
 from typing import List, Optional, Union
 
 from programs.api.aliases import Json
-from programs.api.local_marathons import MarathonAway, MarathonError, recorded_marathons
-from programs.api.release_client import ReleaseClient
-from programs.api.release_mailbox import MailboxClient
-from programs.api.step import PAUSE, log, read_input
+from programs.api.frameworks.local_marathons import MarathonAway, MarathonError, recorded_marathons
+from programs.api.releases.release_client import ReleaseClient
+from programs.api.releases.release_mailbox import MailboxClient
+from programs.api.frameworks.step import PAUSE, log, read_input
 from programs.shared.lock_location import ensemble_url
 from programs.shared.reminders import pause
 from programs.update.probes import host_of, port_of, port_state

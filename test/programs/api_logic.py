@@ -2,14 +2,14 @@
 
 import unittest
 
-from programs.api.amounts import build_resource, sum_resources
-from programs.api.comparison import field_changes, normalize
-from programs.api.deployment_status import lacks_room
-from programs.api.job_comparison import job_requests
-from programs.api.marathon_comparison import definition_changes, wanted_definition
-from programs.api.mesos_client import agent_address
+from programs.api.definitions.comparison import field_changes, normalize
+from programs.api.definitions.job_comparison import job_requests
+from programs.api.definitions.marathon_comparison import definition_changes, wanted_definition
+from programs.api.definitions.secret_env import SecretMask, decode_secret
+from programs.api.masters.amounts import build_resource, sum_resources
+from programs.api.masters.mesos_client import agent_address
 from programs.api.quota import quota_differences
-from programs.api.secret_env import SecretMask, decode_secret
+from programs.api.releases.deployment_status import lacks_room
 
 
 class Comparison(unittest.TestCase):

@@ -91,7 +91,7 @@ export interface MarathonManifest {
   readonly service: string;
   /** The name with which it registers in Mesos. */
   readonly frameworkName: string;
-  /** Input of `programs/api/framework_client.py`. */
+  /** Input of `programs/api/frameworks/framework_client.py`. */
   readonly client: { readonly endpoints: readonly string[] };
   readonly version: string;
   /** The first and the last port that it assigns to services. Text, because they can be references. */

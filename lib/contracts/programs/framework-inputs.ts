@@ -64,7 +64,7 @@ export interface JobRemoval {
   readonly dependents?: readonly string[];
 }
 
-/** How `programs/api/framework_client.py` connects to a framework. */
+/** How `programs/api/frameworks/framework_client.py` connects to a framework. */
 export interface ApiEndpoint {
   readonly endpoints: readonly string[];
   /** File with the certificate of the instances, if they use TLS. */

@@ -199,5 +199,5 @@ export interface AgentRemovalInput {
   readonly staying: readonly AgentSetInput[];
 }
 
-/** What masters compare to decide whether an update kills tasks. `programs/api/ended_tasks.py` describes the fields. */
+/** What masters compare to decide whether an update kills tasks. `programs/api/draining/ended_tasks.py` describes the fields. */
 export type AgentRestarts = Readonly<Record<"identity" | "agent" | "docker" | "executorKey" | "requiredKey", string>>;

@@ -6,7 +6,7 @@ cli/commands/drift/contracts.ts describes their input and their report.
 from typing import Callable, Iterable, List, Optional, Tuple
 
 from programs.api.aliases import Json
-from programs.api.comparison import NotCompared
+from programs.api.definitions.comparison import NotCompared
 from programs.cli.drift.redaction import redacted
 from programs.cli.report import report
 

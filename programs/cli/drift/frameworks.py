@@ -4,8 +4,8 @@ import json
 from typing import Any, Callable, List, Set
 
 from programs.api.aliases import Hide, Json
-from programs.api.comparison import redact
-from programs.api.secret_env import ComparingStep, is_text
+from programs.api.definitions.comparison import redact
+from programs.api.definitions.secret_env import ComparingStep, is_text
 from programs.cli.drift.redaction import known_words, redacted, with_known_words, without_continued_secrets
 from programs.shared.hiding import may_name_password
 

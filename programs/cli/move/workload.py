@@ -1,10 +1,10 @@
 """Reports what the masters know about the old `agents`, and where each framework's scheduler runs."""
 
-from programs.api.agents import agents_named, drain_state, has_tasks
+from programs.api.draining.agents import agents_named, drain_state, has_tasks
 from programs.api.aliases import Json
-from programs.api.marathon_tasks import applications_in
-from programs.api.mesos_client import MesosClient, listing
-from programs.api.persistent_volumes import has_hidden_disk, volumes_of
+from programs.api.draining.marathon_tasks import applications_in
+from programs.api.masters.mesos_client import MesosClient, listing
+from programs.api.volumes.persistent_volumes import has_hidden_disk, volumes_of
 from programs.cli.mesos_report import report_from_mesos
 from programs.cli.report import MAX_REPORTED
 from programs.shared.daemon_settings import address_of_pid

@@ -1,7 +1,7 @@
 """Reports the host of Metronome's leader, or null if it has none."""
 
-from programs.api.framework_client import FrameworkClient
-from programs.api.step import Step, read_input
+from programs.api.frameworks.framework_client import FrameworkClient
+from programs.api.frameworks.step import Step, read_input
 from programs.cli.report import report
 
 

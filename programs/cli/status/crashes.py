@@ -10,7 +10,7 @@ from collections import Counter
 from typing import Dict, List, Optional, Tuple
 
 from programs.api.aliases import Json
-from programs.api.mesos_client import MesosClient
+from programs.api.masters.mesos_client import MesosClient
 from programs.cli.mesos_report import report_from_mesos
 from programs.cli.report import MAX_REPORTED
 

@@ -7,12 +7,12 @@ With `listsHosts`, the report also says where the healthy instances run.
 from typing import Dict, List, Set, Tuple
 
 from programs.api.aliases import Json
-from programs.api.framework_client import FrameworkClient
-from programs.api.launch_queue import waiting_reasons
-from programs.api.marathon_counts import affected, instance_counts, is_healthy, pod_as_application, version_digits
-from programs.api.open_releases import open_releases, seconds_running
-from programs.api.persistent_volumes import declaring_volumes
-from programs.api.step import Step, read_input
+from programs.api.frameworks.framework_client import FrameworkClient
+from programs.api.releases.launch_queue import waiting_reasons
+from programs.api.frameworks.marathon_counts import affected, instance_counts, is_healthy, pod_as_application, version_digits
+from programs.api.releases.open_releases import open_releases, seconds_running
+from programs.api.volumes.persistent_volumes import declaring_volumes
+from programs.api.frameworks.step import Step, read_input
 from programs.cli.report import MAX_REPORTED, report
 
 MAX_DEPLOYMENTS = 20

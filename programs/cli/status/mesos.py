@@ -12,10 +12,10 @@ import socket
 import ssl
 from typing import Any, Callable, Dict, List, Optional
 
-from programs.api.agents import drain_state
+from programs.api.draining.agents import drain_state
 from programs.api.aliases import Json
-from programs.api.mesos_client import MesosClient, RetryableError, agent_address
-from programs.api.persistent_volumes import application_of, disks_of, has_hidden_disk
+from programs.api.masters.mesos_client import MesosClient, RetryableError, agent_address
+from programs.api.volumes.persistent_volumes import application_of, disks_of, has_hidden_disk
 from programs.cli.mesos_report import report_from_mesos
 from programs.cli.report import MAX_REPORTED, in_parallel
 from programs.shared.operator_drains import is_held

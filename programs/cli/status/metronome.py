@@ -1,8 +1,8 @@
 """Reports the jobs of Metronome whose last run has failed."""
 
 from programs.api.aliases import Json
-from programs.api.framework_client import FrameworkClient
-from programs.api.step import Step, read_input
+from programs.api.frameworks.framework_client import FrameworkClient
+from programs.api.frameworks.step import Step, read_input
 from programs.cli.report import MAX_REPORTED, report
 from programs.shared.job_history import has_job_failed, seconds_of
 

@@ -2,9 +2,9 @@
 
 import sys
 
-from programs.api.local_marathons import MarathonError
-from programs.api.release_client import ReleaseClient
-from programs.api.step import read_input
+from programs.api.frameworks.local_marathons import MarathonError
+from programs.api.releases.release_client import ReleaseClient
+from programs.api.frameworks.step import read_input
 from programs.cli.report import report
 
 

@@ -3,10 +3,10 @@
 import re
 from typing import Dict, Iterator, List, Tuple
 
-from programs.api.comparison import NotCompared
-from programs.api.job_comparison import job_requests
-from programs.api.marathon_comparison import definition_changes
-from programs.api.secret_env import ComparingStep, complete_definition
+from programs.api.definitions.comparison import NotCompared
+from programs.api.definitions.job_comparison import job_requests
+from programs.api.definitions.marathon_comparison import definition_changes
+from programs.api.definitions.secret_env import ComparingStep, complete_definition
 from programs.shared.processes import Process, options_in, text_in
 from programs.update.adopted.staged import Staged
 from programs.update.adopted.zk_url_refusals import zk_url_refusals

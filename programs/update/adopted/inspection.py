@@ -13,7 +13,7 @@ import sys
 import time
 from typing import Iterator, List
 
-from programs.api.step import log
+from programs.api.frameworks.step import log
 from programs.shared.processes import Process, listeners  # noqa: F401
 from programs.update.adopted.file_diffs import file_diffs
 from programs.update.adopted.file_plan import planned_actions

@@ -16,7 +16,7 @@ const SCRIPT: string = JSON.parse(FILES["package.json"]).scripts.deploy;
 /** A stack whose only step fails as a release does. */
 const APP = `const { App, TerraformResource, TerraformStack } = require("${PROJECT}/node_modules/cdktf");
 const app = new App();
-const command = 'from programs.api.step import Step; Step({"seconds": 5, "path": "prod/Shop"}).time_out("unhealthy\\\\n  rolled back")';
+const command = 'from programs.api.frameworks.step import Step; Step({"seconds": 5, "path": "prod/Shop"}).time_out("unhealthy\\\\n  rolled back")';
 const provisioners = [{ type: "local-exec", command, interpreter: ["python3", "-Bc"], environment: { PYTHONPATH: "${PROJECT}" } }];
 new TerraformResource(new TerraformStack(app, "prod"), "Shop", { terraformResourceType: "terraform_data", provisioners });
 app.synth();

@@ -154,7 +154,7 @@ function obstacleIn({ holder, operation }: StoredRecord, isInTheWay: (operation:
 const AGENT_LEASE_SECONDS = 180;
 const RENEW_SECONDS = 30;
 
-/** The claim of `programs/api/claiming_client.py`. A command needs none. */
+/** The claim of `programs/api/masters/claiming_client.py`. A command needs none. */
 export class AgentClaim {
   private claim?: Claim;
   private drainedNames?: string;

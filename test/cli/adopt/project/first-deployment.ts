@@ -10,8 +10,8 @@ import { Generated } from "./generated";
 
 const COMPARE = `
 import json, sys
-from programs.api.job_comparison import job_requests
-from programs.api.marathon_comparison import definition_changes
+from programs.api.definitions.job_comparison import job_requests
+from programs.api.definitions.marathon_comparison import definition_changes
 for config, current in json.load(sys.stdin):
     if "job" in config:
         lines = [line for request in job_requests(config, current, str) for line in request[0]]
