@@ -4,7 +4,7 @@ import { checkCredential, MesosCredential } from "./mesos-credential";
 /**
  * The clients that must authenticate to the masters. To authenticate a framework of this library, set its property `authentication`.
  *
- * A running cluster needs three applies, or masters and agents reject each other. docs/security.md#authentication has the steps.
+ * A running cluster needs three applies, or masters and agents reject each other. docs/composing.md#authentication has the steps.
  *
  * @see https://mesos.apache.org/documentation/latest/authentication/
  */

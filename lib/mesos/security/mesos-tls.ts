@@ -43,7 +43,7 @@ export interface MesosTlsOptions {
  * Executors get their certificate and key through `executor_environment_variables`. These variables are also visible to commands that Mesos' own
  * executor runs. Custom executors in images need `/etc/mesos/tls/mesos-executor` as a volume.
  *
- * A running cluster needs `supportDowngrade` and a restart of all tasks first. docs/security.md#tls has the steps.
+ * A running cluster needs `supportDowngrade` and a restart of all tasks first. docs/composing.md#tls has the steps.
  *
  * @see https://mesos.apache.org/documentation/latest/ssl/
  */
