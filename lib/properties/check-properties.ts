@@ -8,6 +8,7 @@ import { WarningDetails } from "../core/warning-ids";
 import { warn } from "../core/warnings";
 import { escapeTags } from "../terraform/tags";
 import { checkPackages } from "./check-packages";
+import { Place } from "./misplaced-properties";
 import { PendingWarnings } from "./pending-warnings";
 import { howToSet } from "./property-examples";
 import { exported, INTERFACES, isInstance, Methods, noun, PRIMITIVES, PropertyTypes } from "./property-types";
@@ -116,6 +117,9 @@ class Checker {
   /** An error for each missing property and each wrong type. */
   public readonly errors: ConfigurationError[] = [];
 
+  /** The objects around the current value, with the nearest first. */
+  private readonly enclosing: Place[] = [];
+
   public constructor(
     private readonly path: string,
     private readonly dropsUnknown: boolean,
@@ -129,6 +133,8 @@ class Checker {
     const changed: Record<string, unknown> = this.dropsUnknown
       ? Object.fromEntries(unknown.map((name) => [name, undefined]))
       : {};
+
+    this.enclosing.unshift({ prefix, type });
     for (const [key, expected] of Object.entries(types)) {
       const name = key.replace("?", "");
       const value = this.checkType(`${prefix}${name.replace("...", "")}`, expected, values[name] ?? undefined, `${type}.${name}`);
@@ -136,6 +142,8 @@ class Checker {
         changed[name] = value;
       }
     }
+    this.enclosing.shift();
+
     if (isPlainObject(values)) {
       const checked = mapValues(properties, (name, value) => (name in changed ? changed[name] : (value ?? undefined)));
       const kept = KEEPS_UNDEFINED[type];
@@ -171,7 +179,7 @@ class Checker {
         misspelled.push(meant);
         continue;
       }
-      const fix = fixForUnknown(prefix, type, name, unset);
+      const fix = fixForUnknown(prefix, type, name, unset, this.enclosing);
       this.unknown.push({ id: "unknown-property", what: `the property ${prefix}${name} does not exist and has no effect`, fix });
     }
     // An instance of the wrong class is one mistake.

@@ -52,6 +52,7 @@ const WORKLOADS: readonly ForeignNames[] = [
     beside: "cmd",
     advice: "call taskRole.addToPolicy() on the application or the job",
   },
+  { names: ["connections"], beside: "cmd", advice: "call connections.allowTo() on the application or the job" },
   { names: ["logging", "logDriver", "enableLogging"], beside: "cmd", advice: "set taskLogs of the cluster or its masters" },
   {
     names: ["vpc", "vpcSubnets", "taskSubnets", "securityGroups"],
@@ -109,8 +110,6 @@ const MACHINES: readonly ForeignNames[] = [
   { names: ["allowAllOutbound"], beside: "keyName", advice: "allow each port with connections.allowToCidr() of the component" },
 ];
 
-const IN_NODES = "set it in `nodes`, whose machines run ZooKeeper and the masters";
-
 const CLUSTERS: readonly ForeignNames[] = [
   { names: ["clusterName", "cluster"], ours: ["name", "cluster"] },
   { names: ["logging", "logRetention"], ours: ["taskLogs"], example: "{ retention: Duration.days(30) }" },
@@ -119,8 +118,12 @@ const CLUSTERS: readonly ForeignNames[] = [
     beside: "machineDefaults",
     advice: "set defaultTags of the AwsProvider for all resources, or machineDefaults.tags for those of the machines",
   },
-  { names: ["size", "instanceType", "rootVolumeSize"], beside: "quorum", advice: IN_NODES },
-  { names: ["size", "instanceType", "rootVolumeSize"], beside: "clientPort", advice: IN_NODES },
+  {
+    names: ["applications", "jobs", "pools", "agentPools", "jenkins", "teams"],
+    beside: "machineDefaults",
+    advice: "call addApplication(), addJob(), addAgentPool(), addJenkins(), or addTeam() on the cluster",
+  },
+  { names: ["region"], beside: "machineDefaults", advice: "set it on the stack's AwsProvider" },
   {
     names: ["instanceType", "rootVolumeSize"],
     beside: "vendorKeys",

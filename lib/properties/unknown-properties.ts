@@ -2,6 +2,7 @@
 import { isPlainObject } from "../core/plain-object";
 import { suggest } from "../core/suggest";
 import { FOREIGN_NAMES } from "./foreign-names";
+import { fixForMisplaced, fixForOtherConstruct, Place } from "./misplaced-properties";
 import { INTERFACES, PropertyTypes } from "./property-types";
 
 /** A path such as `container.docker.image`, or advice if the interface has no such property. */
@@ -21,18 +22,30 @@ const PARTS: Readonly<Record<string, readonly string[] | undefined>> = {
  *
  * @param prefix path of the object that has it, such as `options.`
  * @param unset the properties that a misspelled name can stand for
+ * @param enclosing the objects around it, with the nearest first
  */
-export function fixForUnknown(prefix: string, type: string, name: string, unset: readonly string[]): string {
+export function fixForUnknown(
+  prefix: string,
+  type: string,
+  name: string,
+  unset: readonly string[],
+  enclosing: readonly Place[],
+): string {
   const { path, example, advice } = equivalentOf(type, name) ?? equivalentInParts(type, name) ?? {};
   if (advice !== undefined) {
     return advice;
   }
 
-  const meant = path ?? suggest(name, unset) ?? unset.find((each) => each.startsWith(name));
-  if (meant === undefined) {
-    return "remove it";
+  if (path !== undefined) {
+    return `did you mean ${prefix}${path}?${example === undefined ? "" : ` Use a value such as ${example}`}`;
   }
-  return `did you mean ${prefix}${meant}?${example === undefined ? "" : ` Use a value such as ${example}`}`;
+
+  const move = fixForMisplaced(name, [{ prefix, type }, ...enclosing]);
+  const similar = suggest(name, unset) ?? unset.find((each) => each.startsWith(name));
+  if (similar !== undefined) {
+    return `did you mean ${prefix}${similar}?${move === undefined ? "" : ` Otherwise, ${move}`}`;
+  }
+  return move ?? fixForOtherConstruct(name) ?? "remove it";
 }
 
 /** What an interface has in place of a name from a different tool. */

@@ -1,12 +1,12 @@
 /**
  * Writes lib/properties/properties.json: the properties of exported interfaces and the parameters of methods, from .jsii. It is a step of `npm run build`.
  * The library uses them to find misspelled properties and wrong types in programs that nobody type-checks.
+ * flag-names.json beside it lets errors say where a misplaced flag belongs.
  */
 const { existsSync, readFileSync, writeFileSync } = require("node:fs");
 const { join } = require("node:path");
 
 const ROOT = join(__dirname, "../..");
-const FILE = join(ROOT, "lib/properties/properties.json");
 
 /** Skipped, because their catalogues give better errors for unknown names and wrong types. */
 const CATALOGUED = ["LibprocessFlags", "MarathonOptions", "MesosAcls", "MesosAgentFlags", "MesosMasterFlags", "MetronomeOptions"];
@@ -59,8 +59,33 @@ function propertiesJson(manifest) {
   return `{\n${[...lines, ...enums, ...constructs, ...methods].sort().join(",\n")}\n}\n`;
 }
 
-const text = propertiesJson(readFileSync(join(ROOT, ".jsii"), "utf8"));
-// A new modification time would make the next install rebuild the package.
-if (!existsSync(FILE) || readFileSync(FILE, "utf8") !== text) {
-  writeFileSync(FILE, text);
+/** @param {string} manifest text of .jsii */
+function flagNamesJson(manifest) {
+  /** @type {Record<string, { name: string, interfaces?: string[], properties?: Member[] }>} */
+  const types = JSON.parse(manifest).types;
+  /** @type {(fqn: string) => string[]} */
+  const namesOf = (fqn) => [
+    ...(types[fqn].interfaces ?? []).flatMap(namesOf),
+    ...(types[fqn].properties ?? []).map(({ name }) => name),
+  ];
+  const lines = Object.entries(types)
+    .filter(([, { name }]) => CATALOGUED.includes(name))
+    .map(([fqn, { name }]) => `${JSON.stringify(name)}:${JSON.stringify(namesOf(fqn).sort())}`);
+  return `{\n${lines.sort().join(",\n")}\n}\n`;
 }
+
+/**
+ * @param {string} name
+ * @param {string} text
+ */
+function write(name, text) {
+  const file = join(ROOT, "lib/properties", name);
+  // A new modification time would make the next install rebuild the package.
+  if (!existsSync(file) || readFileSync(file, "utf8") !== text) {
+    writeFileSync(file, text);
+  }
+}
+
+const jsii = readFileSync(join(ROOT, ".jsii"), "utf8");
+write("properties.json", propertiesJson(jsii));
+write("flag-names.json", flagNamesJson(jsii));

@@ -4,7 +4,7 @@ import { MesosCluster } from "../../lib";
 import { checkProperties } from "../../lib/properties/check-properties";
 import { FOREIGN_NAMES } from "../../lib/properties/foreign-names";
 import { INTERFACES } from "../../lib/properties/property-types";
-import { typeAt } from "../../lib/properties/unknown-properties";
+import { fixForUnknown, typeAt } from "../../lib/properties/unknown-properties";
 import { newStack, warnings } from "../support/cluster";
 
 const strictStack = () => newStack("test", Testing.app({ context: { "mesos-constructs:strictProperties": true } }));
@@ -71,6 +71,45 @@ describe("a name from the AWS CDK", () => {
     expect(() => cluster.addJob("Report", { command: "./report" } as never)).toThrow(
       /^\[test\/Cluster\/Report\] .* did you mean options\.cmd\?/,
     );
+  });
+});
+
+describe("a misplaced property", () => {
+  const namesOf = (type: string) => Object.keys(INTERFACES[type] ?? {}).map((key) => key.replace("?", ""));
+
+  test.each([
+    ["MesosClusterProps", { masters: { keyName: "a" } }, "set it in `nodes`"],
+    ["MesosClusterProps", { agents: { trial: true } }, "move it to the top level of the properties"],
+    ["MesosClusterProps", { marathon: { tcpPorts: [] } }, "move it to traefik.tcpPorts"],
+    ["MesosClusterProps", { masters: { offerTimeout: 1 } }, "move it to masters.flags.offerTimeout"],
+    ["MesosClusterProps", { agents: { masters: {} } }, "the MesosCluster connects its parts"],
+    ["MesosClusterProps", { jenkins: {} }, "addJenkins()"],
+    ["MarathonApplicationProps", { internetFacing: true }, "move it to routes[].internetFacing"],
+    ["MetronomeJobProps", { timeZone: "UTC" }, "move it to schedule.timeZone"],
+    ["MesosMastersProps", { tcpPorts: [] }, "remove it, or set it on TraefikDiscovery"],
+  ])("in %s, %j is told its place", (type, props, advice) => {
+    expect(check(type, props)).toThrow(advice);
+  });
+
+  test.each([
+    [{ container: { secretEnv: {} } }, "move it to options.secretEnv"],
+    [{ publicHttps: {} }, "move it to traefik.publicHttps of the MesosCluster"],
+    [{ connections: [] }, "call connections.allowTo()"],
+  ])("in addApplication(), %j is told its place", (options, advice) => {
+    const cluster = new MesosCluster(strictStack(), "Cluster", { name: "prod" });
+    expect(() => cluster.addApplication("Shop", options as never)).toThrow(advice);
+  });
+
+  test("of any part of a cluster is told a place from each other part", () => {
+    const cluster = { prefix: "", type: "MesosClusterProps" };
+    const parts = ["agents", "machineDefaults", "marathon", "masters", "metrics", "metronome", "nodes", "traefik", "zooKeeper"];
+    const types = parts.map((part) => String(typeAt(cluster.type, part)));
+    const names = [...new Set([cluster.type, ...types].flatMap(namesOf))];
+
+    const unplaced = types.flatMap((type) =>
+      names.filter((name) => !typeAt(type, name) && /^remove it($|, or)/.test(fixForUnknown("", type, name, [], [cluster]))),
+    );
+    expect(unplaced).toEqual([]);
   });
 });
 
