@@ -8,7 +8,7 @@ import {
 } from "../marathon";
 import { servingPortIndex, withApplicationDefaults } from "./application-defaults";
 import { defaultInstances } from "./application-instances";
-import { checkAtMostOne, checkImageTag, checkPullHasImage } from "./cluster-checks";
+import { checkAtMostOne, checkPullHasImage } from "./cluster-checks";
 
 /** Options of `MesosCluster.addApplication()`: those of `MarathonApplication`, and short forms. */
 export interface ClusterApplicationOptions extends MarathonApplicationSettings, MarathonDeploymentOptions {
@@ -92,7 +92,6 @@ function checkShortForms(path: string, options: ClusterApplicationOptions): void
   checkAtMostOne(path, { port, networks });
   checkAtMostOne(path, { healthCheckPath, healthChecks });
   checkPullHasImage(path, options);
-  checkImageTag(path, image ?? container?.docker?.image);
 
   if (port !== undefined && (image ?? container?.docker) === undefined) {
     throw new ConfigurationError(path, {

@@ -51,14 +51,3 @@ export function checkPullHasImage(path: string, options: { readonly image?: stri
     });
   }
 }
-
-/** An unset variable of a pipeline leaves such a name, which no agent can pull. */
-export function checkImageTag(path: string, image: string | undefined): void {
-  if (image !== undefined && /[:@]$/.test(image)) {
-    throw new ConfigurationError(path, {
-      what: "image must not have an empty tag or digest",
-      got: image,
-      fix: "add the tag, as in shop:1.4, or set the variable that supplies it",
-    });
-  }
-}

@@ -5,7 +5,8 @@ import {
   MetronomeJobSettings,
   MetronomeNetwork,
 } from "../metronome";
-import { checkAtMostOne, checkImageTag, checkPullHasImage } from "./cluster-checks";
+import { checkImageTag } from "../workloads/image-tags";
+import { checkAtMostOne, checkPullHasImage } from "./cluster-checks";
 import { isLatest, TASK_RESOURCES } from "./task-defaults";
 
 /** Options of `MesosCluster.addJob()`: those of `MetronomeJob`, and a short form for an image. */
@@ -51,7 +52,7 @@ export function jobProps(path: string, name: string, options: ClusterJobOptions)
   const { image, forcePullImage, ...settings } = options;
   checkAtMostOne(path, { image, docker: settings.docker, ucr: settings.ucr });
   checkPullHasImage(path, options);
-  checkImageTag(path, image ?? (settings.docker ?? settings.ucr)?.image);
+  checkImageTag(path, "image", image ?? (settings.docker ?? settings.ucr)?.image);
 
   const container = image === undefined ? {} : { docker: { image, forcePullImage }, networks: [MetronomeNetwork.bridge()] };
   return withJobDefaults({ id: name, ...container, ...settings });

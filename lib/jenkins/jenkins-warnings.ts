@@ -5,6 +5,7 @@ import { blockedPorts } from "../network/blocked-ports";
 import { warnAboutDiscontinuedRepository } from "../packages/package-repository";
 import { javaOptsWarnings } from "../settings/overridden-options";
 import { refusedUser } from "../workloads/placement-checks";
+import { imageTagWarning } from "../workloads/image-tags";
 import { closedPortWarnings } from "../workloads/tcp-servers";
 import { plainHttpWarning } from "./access/server-tls";
 import {
@@ -62,6 +63,7 @@ export function warnAboutBuilds(
       ...gitPortWarnings(jenkins, props.pipelines ?? [], [jenkins, ...pools]),
       ...closedPortWarnings(jenkins, "environment", Object.values(props.environment ?? {}), () => [jenkins]),
       ...sharedSecretsWarnings(jenkins.nodes, pools),
+      ...templates.map(({ label, dockerImage }) => imageTagWarning(`dockerImage of the template ${label}`, dockerImage)),
       ...ecrWarnings(templates, pools),
       ...firewallWarnings(templates, masters),
       ...roleWarnings(templates, pools, masters, model.cloud.role),

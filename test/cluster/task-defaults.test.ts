@@ -118,6 +118,8 @@ describe("a release", () => {
 
 test("refuses an image with an empty tag", () => {
   const { cluster } = newCluster();
-  expect(() => cluster.addApplication("Shop", { image: "shop:" })).toThrow("image must not have an empty tag");
+  expect(() => cluster.addApplication("Shop", { image: "shop:" })).toThrow(
+    "image of the application /shop must not have an empty tag",
+  );
   expect(() => cluster.addJob("Report", { image: "report@", cmd: "report" })).toThrow("image must not have an empty tag");
 });

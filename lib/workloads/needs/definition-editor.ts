@@ -48,6 +48,22 @@ export class DefinitionEditor {
     return Object.keys(this.read(this.layout.variables) ?? {});
   }
 
+  /** The names and values of all variables, including those of a pod's containers. */
+  public get variables(): Array<[string, unknown]> {
+    const maps = [this.read(this.layout.variables), ...this.podContainers.map(({ environment }) => environment)];
+    return maps.flatMap((variables) => Object.entries(variables ?? {}));
+  }
+
+  public get images(): string[] {
+    const images = [
+      this.read(["container", "docker", "image"]),
+      this.read(["run", "docker", "image"]),
+      this.read(["run", "ucr", "image", "id"]),
+      ...this.podContainers.map(({ image }) => (image as JsonObject | undefined)?.id),
+    ];
+    return images.filter((image) => typeof image === "string");
+  }
+
   /** The addresses of the files that Mesos fetches for a task. */
   public get fetchedUris(): string[] {
     const files = (this.read(["fetch"]) ?? this.read(["run", "artifacts"]) ?? []) as JsonObject[];
@@ -74,6 +90,10 @@ export class DefinitionEditor {
     // The constraints of an application that spreads over zones are lazy.
     const before = (this.read(place) ?? []) as Json[] | { toJSON(): Json[] };
     this.write(place, Array.isArray(before) ? [...before, added] : lazyJson(() => [...before.toJSON(), added]));
+  }
+
+  private get podContainers(): JsonObject[] {
+    return (this.read(["containers"]) ?? []) as JsonObject[];
   }
 
   private read(place: Place): unknown {

@@ -1,3 +1,4 @@
+import { checkDefinition } from "./definition-checks";
 import { allowPulls } from "./task-images";
 import { sendLogs } from "./task-logs";
 import { TaskNeeds, TaskNeedsProps } from "./task-needs";
@@ -6,6 +7,7 @@ import { placeTasks } from "./task-placement";
 /** Arranges everything that follows from a definition alone. Connections and the role follow from the user's later calls. */
 export function provideNeeds(props: TaskNeedsProps): TaskNeeds {
   const needs = new TaskNeeds(props);
+  checkDefinition(needs);
   placeTasks(needs, props.api.hasDedicatedPools);
   allowPulls(needs);
   sendLogs(needs);

@@ -1,0 +1,25 @@
+/** Finds the names of images that an unset variable leaves behind. */
+import { ConfigurationError, ErrorDetails } from "../core/errors";
+import { WarningDetails, withId } from "../core/warning-ids";
+
+const FIX = "add the tag, as in shop:1.4, or set the variable that supplies it";
+
+/** Refuses a name that no agent can pull. */
+export function checkImageTag(path: string, property: string, image: string | undefined): void {
+  const details = emptyTag(property, image);
+  if (details !== undefined) {
+    throw new ConfigurationError(path, details);
+  }
+}
+
+/** Also reports the tags that JavaScript and Python write for a missing value. A registry could have those, so they are no error. */
+export function imageTagWarning(property: string, image: string | undefined): WarningDetails | undefined {
+  const unset = /:(undefined|null|None)(@|$)/.test(image ?? "")
+    ? { what: `${property} seems to get its tag from an unset variable`, got: image, fix: FIX }
+    : undefined;
+  return withId("empty-image-tag", emptyTag(property, image) ?? unset);
+}
+
+function emptyTag(property: string, image = ""): ErrorDetails | undefined {
+  return /[:@]$|:@/.test(image) ? { what: `${property} must not have an empty tag or digest`, got: image, fix: FIX } : undefined;
+}

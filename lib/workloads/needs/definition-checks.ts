@@ -1,0 +1,21 @@
+import { checkLater } from "../../core/check-later";
+import { checkImageTag, imageTagWarning } from "../image-tags";
+import { plainSecretWarning } from "../plain-secrets";
+import { TaskNeeds } from "./task-needs";
+
+/** Checks the user's images and variables, before the library adds its own variables. */
+export function checkDefinition({ scope, kind, requirements, definition }: TaskNeeds): void {
+  const { subject, instances } = requirements;
+  const property = `image of ${subject}`;
+
+  // A deployment that starts no task succeeds with any image, so such stacks must keep working.
+  if (kind !== "job" && instances !== 0) {
+    definition.images.forEach((image) => checkImageTag(scope.node.path, property, image));
+  }
+
+  const warnings = [
+    ...definition.images.map((image) => imageTagWarning(property, image)),
+    plainSecretWarning(subject, definition.variables),
+  ];
+  checkLater(scope, () => ({ warnings }));
+}
