@@ -40,6 +40,11 @@ describe("generated pages (if one is outdated, run npm run generate)", () => {
     expect(Object.keys(reference).filter((path) => reference[path].includes(text))).toEqual([`${REFERENCE}/${page}.md`]);
   });
 
+  test("a construct's properties and methods come before the files that its example creates", () => {
+    const headings = reference[`${REFERENCE}/MesosCluster.md`].match(/(?<=^## ).*/gm);
+    expect(headings?.slice(0, 3)).toEqual(["Properties", "Attributes and methods", "What the example creates"]);
+  });
+
   test("the diagrams and costs of the examples are up to date", () => {
     expect(outdated(examplePages())).toEqual([]);
   });

@@ -73,9 +73,9 @@ function constructPage(api: Api, tables: Tables, type: ApiType): string {
     `# ${name}`,
     prose(type),
     code("ts", example),
-    section("What the example creates", table(["kind", "items"], added)),
     section("Properties", tables.options(api.propsOf(type))),
     section("Attributes and methods", tables.members(type)),
+    section("What the example creates", table(["kind", "items"], added)),
   );
 }
 
