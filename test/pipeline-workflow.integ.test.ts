@@ -50,6 +50,23 @@ test("edits no comment, because all workflows of a repository comment as the sam
   expect(TEXT).not.toContain("--edit-last");
 });
 
+describe("the deployment", () => {
+  const root = temporaryFolder();
+
+  test.each([
+    ["deploys all stacks of a project without staging", "my-cluster", 0, ["*"]],
+    ["deploys staging first", "staging", 0, ["staging", "*"]],
+    ["leaves production unchanged if staging fails", "staging", 1, ["staging"]],
+  ])("%s", (_, stack, status, deployed) => {
+    const cwd = mkdtempSync(join(root, "case-"));
+    mkdirSync(join(cwd, "cdktf.out/stacks", stack), { recursive: true });
+    const script = `npm() { echo "$*"; return ${status}; }\n${stepNamed("Deploy").run}`;
+
+    const stdout = deployed.map((name) => `run deploy -- ${name} --auto-approve\n`).join("");
+    expect(spawnSync("bash", ["-e", "-c", script], { cwd, encoding: "utf8" })).toMatchObject({ status, stdout });
+  });
+});
+
 describe("the check of the commit", () => {
   const root = temporaryFolder();
   const env = {

@@ -39,7 +39,7 @@ jobs:
           terraform_version: 1.11.4
           terraform_wrapper: false # the commands read Terraform's own output
       - run: npm ci
-      - run: npx cdktn synth
+      - run: npm run synth
 
       # A job keeps its commit while it waits in the queue or for an approval, and when somebody runs it again.
       # The job of a merge after this step waits for this job, so the newest commit is always deployed last.
@@ -78,8 +78,11 @@ jobs:
       - name: Deploy
         if: github.event_name == 'push'
         run: |
-          npx --no-install mesos-constructs create-secrets # remove this line for an open cluster
-          npx cdktn deploy '*' --auto-approve --skip-synth
+          # If staging fails, the job ends before it changes production.
+          if [ -d cdktf.out/stacks/staging ]; then
+            npm run deploy -- staging --auto-approve
+          fi
+          npm run deploy -- '*' --auto-approve
 
       - name: Look for drift
         if: github.event_name == 'schedule'

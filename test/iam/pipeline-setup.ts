@@ -16,12 +16,13 @@ export interface Policy {
   readonly Statement: ReadonlyArray<{ readonly Effect: string; readonly Action: readonly string[] }>;
 }
 
-/** The commands of the guide's numbered steps. */
+/** The commands of the guide's numbered steps. They get a custom prefix for secrets, because the deploy policy already covers the default. */
 export function commandsOf(...steps: number[]): string {
   const items = read("docs/pipelines.md").split(/^(?=\d+\. )/m);
   return steps
     .map((step) => /```sh\n([^]*?)```/.exec(items[step])?.[1] ?? `echo step ${step} has no commands >&2; exit 1`)
-    .join("\n");
+    .join("\n")
+    .replace("secrets=/mesos/my-cluster", "secrets=/production/mesos");
 }
 
 /** Runs commands in an app's folder, in which the library is installed and `gh` names the repository. */

@@ -19,7 +19,7 @@ const parameter = (name: string) => arn("ssm", `parameter${name}`);
 const each = (actions: string[], ...resources: string[]) =>
   actions.flatMap((action) => resources.map((resource): Call => [action, resource]));
 
-/** The generated secrets of a closed cluster with the guide's prefix. */
+/** The generated secrets of a closed cluster with a custom prefix. */
 function generatedSecrets(): string[] {
   const stack = newStack();
   const zooKeeper = new ZooKeeperEnsemble(stack, "ZooKeeper", { network: newNetwork(stack) });
