@@ -34,7 +34,7 @@ import { startScript } from "./start-script";
  * Runs your own scheduler as a service, with a credential, an exclusive role, a security group, and persistent state.
  *
  * The scheduler reads the masters' addresses and its identity from environment variables, such as `MESOS_MASTER_URLS` and
- * `MESOS_FRAMEWORK_ROLE`. docs/limits/frameworks.md lists them. systemd restarts the scheduler five seconds after it exits.
+ * `MESOS_FRAMEWORK_ROLE`. docs/frameworks.md lists them. systemd restarts the scheduler five seconds after it exits.
  *
  * On agents with cgroup version 2, the tasks of a task group must set `linux_info.share_cgroups` to false, and cannot have command checks.
  *

@@ -20,7 +20,7 @@ import { SchedulerModel } from "./scheduler-model";
 /** The same for all frameworks, so that the volume stays mounted when its framework is renamed. */
 export const STATE_DIRECTORY = "/var/lib/mesos-framework";
 
-/** Returns the files with a scheduler's variables and secrets. docs/limits/frameworks.md lists the variables. */
+/** Returns the files with a scheduler's variables and secrets. docs/frameworks.md lists the variables. */
 export function schedulerEnvironment(
   path: string,
   model: SchedulerModel,
@@ -83,7 +83,7 @@ function checkNames(path: string, names: readonly string[], provided: ReadonlyMa
     throw new ConfigurationError(path, {
       what: `${properties} must differ from the library's variables`,
       got: taken,
-      fix: "remove it, and set the property that docs/limits/frameworks.md lists for it",
+      fix: "remove it, and set the property that docs/frameworks.md lists for it",
     });
   }
 }
