@@ -63,7 +63,7 @@ describe("the manual's scan", () => {
 
 test("the manual's flow log covers the network's VPC", () => {
   expect(Object.values(Synthesized.of(stackOf(flowLogs)).resources("aws_flow_log"))).toMatchObject([
-    { vpc_id: expect.stringContaining("aws_vpc.Network") },
+    { vpc_id: expect.stringContaining("aws_vpc.Cluster_Network") },
   ]);
 });
 
@@ -73,6 +73,6 @@ test("the manual's protections reach the public load balancer", () => {
 
   expect(balancer).toMatchObject({ internal: false, enable_deletion_protection: true, access_logs: { enabled: true } });
   expect(Object.values(synthesized.resources("aws_wafv2_web_acl_association"))).toMatchObject([
-    { resource_arn: expect.stringMatching(/^\$\{aws_lb\.Traefik_Public_LoadBalancer_\w+\.arn\}$/) },
+    { resource_arn: expect.stringMatching(/^\$\{aws_lb\.Cluster_Traefik_Public_LoadBalancer_\w+\.arn\}$/) },
   ]);
 });

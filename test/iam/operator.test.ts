@@ -1,31 +1,31 @@
 import { readdirSync, readFileSync } from "fs";
 import { join } from "path";
-import { AgentScaling, MesosAgentPool, MesosMasters } from "../../lib";
-import { Synthesized } from "../support/cluster";
+import { AgentScaling, MesosCluster } from "../../lib";
+import { newStack, Synthesized } from "../support/cluster";
 import { filesIn } from "../support/manual";
 import { DEPLOY_POLICY, linkRole, passRole } from "./deploy-policy";
 import { arn, Call, wrongDecisions } from "./evaluator";
-import { STACKS } from "./stacks";
 
 const ROOT = join(__dirname, "../..");
 const read = (file: string) => readFileSync(join(ROOT, file), "utf8");
 
 test("the manual's policy for Systems Manager reaches the machines of fixed and autoscaling pools, and no others", async () => {
   const [, json = ""] = /```json\n([^`]*ssm:SendCommand[^`]*)```/.exec(read("docs/machines.md")) ?? [];
-  const platform = STACKS.platform();
-  const masters = platform.node.findChild("Masters") as MesosMasters;
-  new MesosAgentPool(platform, "Spot", { masters, scaling: AgentScaling.between(1, 50) });
+  const platform = newStack();
+  new MesosCluster(platform, "Cluster", { name: "my-cluster" }).addAgentPool("Spot", { scaling: AgentScaling.between(1, 50) });
 
   const stack = Synthesized.of(platform);
   const names = [
     ...Object.values(stack.resources("aws_instance")).map(({ tags }) =>
-      (tags as { Name: string }).Name.replace("${each.key}", "agents-0001"),
+      (tags as { Name: string }).Name.replace("${each.key}", "my-cluster-agents-0001"),
     ),
     ...Object.values(stack.resources("aws_autoscaling_group")).map(
       (group) => /"Name" = "([^"]+)"/.exec(JSON.stringify(group).replaceAll('\\"', '"'))?.[1] ?? "",
     ),
   ];
-  expect(names.map((name) => name.split(".")[0])).toEqual(expect.arrayContaining(["master-1", "agents-0001", "spot"]));
+  expect(names.map((name) => name.split(".")[0])).toEqual(
+    expect.arrayContaining(["my-cluster-master-1", "my-cluster-agents-0001", "my-cluster-spot"]),
+  );
   const send = (name: string): Call => ["ssm:SendCommand", arn("ec2", "instance/i-1"), { "ssm:resourceTag/Name": name }];
   // The evaluator knows no documents without an account, such as AWS-RunShellScript.
   const allowed: Call[] = [...names.map(send), ["ssm:GetCommandInvocation", "*"], ["ssm:CancelCommand", "*"]];
@@ -45,7 +45,7 @@ test("the manual's policy for sessions allows the plugin's calls, and reaches no
   const [, json = ""] = /```json\n([^`]*ssm:StartSession[^`]*)```/.exec(read("docs/machines.md")) ?? [];
   const start = (name: string): Call => ["ssm:StartSession", arn("ec2", "instance/i-1"), { "ssm:resourceTag/Name": name }];
   const allowed: Call[] = [
-    start("nodes-1.mesos.example.internal"),
+    start("my-cluster-master-1.my-cluster.mesos.internal"),
     ["ssm:StartSession", arn("ssm", "document/SSM-SessionManagerRunShell")],
     ...PLUGIN_CALLS.map((action): Call => [action, action.startsWith("ssm:") ? arn("ssm", "session/operator-1") : "*"]),
   ];
