@@ -153,6 +153,28 @@ const directOutput = [
   message: "print through cli/terminal, so that text from a cluster cannot control the terminal",
 }));
 
+const TOP_LEVEL = ":matches(Program, ExportNamedDeclaration) > VariableDeclaration";
+const NO_CACHE = "VariableDeclarator[id.name!=/Cache$/]";
+const EMPTY_COLLECTION = [
+  "NewExpression[callee.name=/^(Map|Set)$/][arguments.length=0]",
+  "ArrayExpression[elements.length=0]",
+  "ObjectExpression[properties.length=0]",
+].join(", ");
+
+/** Ways to keep state that no class shows, or that all apps of a process share. */
+const hiddenState = [
+  "NewExpression[callee.name=/^Weak(Map|Set)$/]:not(VariableDeclarator[id.name=/Cache$/] > *)",
+  `${TOP_LEVEL}[kind!='const'] > ${NO_CACHE}`,
+  `${TOP_LEVEL} > ${NO_CACHE} > :matches(${EMPTY_COLLECTION})`,
+  "PropertyDefinition[static=true][readonly!=true]",
+  `PropertyDefinition[static=true] > :matches(${EMPTY_COLLECTION})`,
+  "CallExpression[callee.name='attach']:not(MethodDefinition[static=true][key.name='of'] *)",
+].map((selector) => ({
+  selector,
+  message:
+    "keep state in a member of its owner, or in a class with of(); end the name of a cache with Cache (see docs/development/architecture.md)",
+}));
+
 export default tseslint.config(
   { ignores: ["build/", "dist/", "node_modules/", ".work/", "**/cdktf.out/", "coverage/"] },
   eslint.configs.recommended,
@@ -181,9 +203,13 @@ export default tseslint.config(
     },
   },
   {
-    files: ["lib/**/*.ts", "cli/**/*.ts"],
-    ignores: ["lib/core/command.ts"],
+    files: ["cli/terminal/**/*.ts"],
     rules: { "no-restricted-syntax": ["error", warningWithoutId, ...literalCommands] },
+  },
+  {
+    files: ["lib/**/*.ts"],
+    ignores: ["lib/core/command.ts"],
+    rules: { "no-restricted-syntax": ["error", warningWithoutId, ...literalCommands, ...hiddenState] },
   },
   {
     files: ["cli/**/*.ts"],

@@ -46,7 +46,10 @@ const ALLOWED = [
 
 /** What eslint says to each of the imports, all in one process. */
 function lint(imports: string[][]): string[][] {
-  const texts = imports.map(([file, module]) => [file, `import { x } from "${module}";\n`]);
+  return lintTexts(imports.map(([file, module]) => [file, `import { x } from "${module}";\n`]));
+}
+
+function lintTexts(texts: string[][]): string[][] {
   const script = join(__dirname, "support", "lint-texts.mjs");
   return JSON.parse(execFileSync(process.execPath, [script], { input: JSON.stringify(texts), encoding: "utf8" }));
 }
@@ -62,4 +65,29 @@ test("imports keep to the layers and to the seams of Terraform", () => {
     PAST_THE_SEAMS.map((pair) => expect.stringContaining(`${pair.join(" <- ")} no-restricted-imports`)),
   );
   expect(all.slice(-ALLOWED.length)).toEqual(ALLOWED.map(() => []));
+});
+
+const HIDDEN_STATE = [
+  "const byStack = new WeakMap();",
+  "class List { private readonly seen = new WeakSet(); }",
+  "export const byPath = new Map<string, string>();",
+  "const steps: string[] = [];",
+  "const byName: Record<string, string> = {};",
+  "let count = 0;",
+  "class Steps { private static count = 0; }",
+  "class Steps { private static readonly all = new Set(); }",
+  "function stepsOf(stack: object) { return attach(stack, STATE, () => []); }",
+];
+const CACHES_AND_OWNED_STATE = [
+  "const filesCache = new WeakMap();",
+  "let collatorCache: Intl.Collator | undefined;",
+  'const KINDS = new Set(["cpus"]);',
+  "class Steps { private readonly all = new Set(); }",
+  "class Steps { public static of(stack: object) { return attach(stack, STATE, () => new Steps()); } }",
+];
+
+test("state in the library needs an owner, unless it is a cache", () => {
+  const texts = [...HIDDEN_STATE, ...CACHES_AND_OWNED_STATE];
+  const problems = lintTexts(texts.map((text) => ["lib/nodes/new.ts", text]));
+  expect(texts.filter((_, index) => problems[index].some((problem) => problem.includes("keep state")))).toEqual(HIDDEN_STATE);
 });
