@@ -1,15 +1,15 @@
+import { escaped, joinedLines } from "./joined-lines";
 import { lineChanges } from "./line-changes";
 import { renaming, withoutName } from "./renaming";
-import { blocksOf, TextBlock } from "./text-blocks";
+import { blocksOf, endOfUnabridged, TextBlock } from "./text-blocks";
 
 const LEGEND = [
   '"~ A is like B" stands for the lines of B, with the names of A in place of those of B. The other differences follow it:',
   '"!" changes a value, "+" adds a line, "-" removes one, "--" also removes the lines below it, and "=" keeps the names of B.',
-  'Lines without such a mark show the place. Elsewhere, "→" joins a heading and its only line.',
+  'Lines without such a mark show the place. Elsewhere, "→" joins a heading and its only line, and "·" joins lines of one level.',
   "",
 ];
 
-const JOINT = " → ";
 const IS_LIKE = " is like ";
 
 /** A shorter block is easier to read than a reference to it. */
@@ -31,10 +31,10 @@ export function compacted(text: string): string {
   const lines = text.split("\n");
   const blocks = blocksOf(lines);
   const models = new Models(lines, blocks);
-  const result = [...LEGEND];
-  let written = 0;
+  let written = endOfUnabridged(lines);
+  const result = [...LEGEND, ...lines.slice(0, written).map(escaped)];
   const writeUpTo = (end: number) => {
-    joinHeadings(lines.slice(written, end)).forEach((line) => result.push(line));
+    joinedLines(lines.slice(written, end)).forEach((line) => result.push(line));
     written = end;
   };
   const write = (block: TextBlock) => {
@@ -51,27 +51,6 @@ export function compacted(text: string): string {
   blocks.forEach(write);
   writeUpTo(lines.length);
   return result.join("\n");
-}
-
-/** Whether a line of the text would read like the notation. Such a line gets a backslash before it. */
-const needsEscape = (line: string) => /^[~\\]/.test(line) || line.includes("→");
-
-/** Writes a heading and its only line as one line, such as `tags: → Name: web`. */
-function joinHeadings(lines: readonly string[]): string[] {
-  const indentAt = (index: number) => (lines[index] ?? "").search(/[^ ]/);
-  const result: string[] = [];
-  // Going backwards, `after` is the first line that is not part of the last result.
-  for (let index = lines.length - 1, after = lines.length; index >= 0; index--) {
-    const line = lines[index];
-    const hasOneLine = indentAt(index + 1) === indentAt(index) + 2 && indentAt(after) <= indentAt(index) && lines[after] !== "";
-    if (line.endsWith(":") && hasOneLine && !needsEscape(line) && !needsEscape(lines[index + 1])) {
-      result.push(`${line}${JOINT}${result.pop()?.replace(/^ +/, "")}`);
-    } else {
-      result.push(needsEscape(line) ? `\\${line}` : line);
-      after = index + 1;
-    }
-  }
-  return result.reverse();
 }
 
 /** The blocks that later ones can refer to. None of them is a reference itself, so a reader never follows a chain. */
@@ -118,7 +97,8 @@ class Models {
       return changes === undefined ? [] : [[`${block.name}${IS_LIKE}${model.name}`, ...changes]];
     });
     const limit = sizeOf(block) / (block.family.startsWith("resource ") ? RESOURCE_SAVING : SAVING);
-    return references.filter(({ length }) => length <= limit).sort((a, b) => a.length - b.length)[0];
+    const inFull = joinedLines(this.linesOf(block)).length;
+    return references.filter(({ length }) => length <= limit && length < inFull).sort((a, b) => a.length - b.length)[0];
   }
 
   /** The models that have the most lines in common with a block, in the order of the text. */

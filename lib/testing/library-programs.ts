@@ -1,29 +1,55 @@
-import { createHash } from "crypto";
 import { readdirSync, readFileSync } from "fs";
 import { join } from "path";
 import { PROGRAMS } from "../bundler/program";
+import { GENERATED } from "../machine/files/formats";
+import { checksumOf } from "./checksum";
+import { SynthesizedFile } from "./machine-contents";
 
 /** Fewer lines could match by chance. */
 const MIN_LINES = 4;
 
-let known: ReadonlySet<string> | undefined;
+/** Scripts whose few arguments repeat flags of Mesos. */
+const WITH_FLAGS = /^\/usr\/local\/sbin\/mesos-(launcher|log-limit|output-limit)$/;
+
+/** The user's settings in the start scripts of Jenkins. */
+const IN_GROOVY = {
+  administrator: /\.createAccount\('(.*)', new File/,
+  principal: /'Mesos masters',\n +'(.*)', new File/,
+  url: /^location\.url = '(.*)'$/m,
+};
+
+let linesCache: ReadonlySet<string> | undefined;
+
+const noteFor = (code: string) => `(a program of the library, ${checksumOf(code)})`;
+
+/** The content of a machine's file, with a checksum in place of the library's code. */
+export function withoutInstalledCode({ path, content }: SynthesizedFile): string {
+  if (path.endsWith(".groovy") && content.startsWith(`// ${GENERATED}\n`)) {
+    const settings = Object.entries(IN_GROOVY).flatMap(([name, pattern]) => {
+      const [, value] = pattern.exec(content) ?? [];
+      return value === undefined ? [] : `${name}: ${value}\n`;
+    });
+    return `${noteFor(content)}\n${settings.join("")}`;
+  }
+  const isForDnsmasq = content.startsWith(`#!/bin/sh\n# ${GENERATED}\n`) && content.includes("dnsmasq");
+  return isForDnsmasq || WITH_FLAGS.test(path) ? `${noteFor(content)}\n` : withoutLibraryCode(content);
+}
 
 /** Replaces the library's code in a script with its checksum. Other lines stay, such as settings, and so do users' scripts. */
 export function withoutLibraryCode(script: string, { checksum } = { checksum: true }): string {
   const lines = script.split("\n");
-  const isCode = (line: string) => libraryLines().has(bare(line));
+  const isCode = (line: string) => line.startsWith("#!/") || libraryLines().has(bare(line));
   const code = lines.length < MIN_LINES ? [] : lines.filter(isCode);
   // Every script has lines such as `fi` and `import sys`.
   if (code.filter((line) => bare(line).length > 30).length < MIN_LINES) {
     return script;
   }
-  const digest = createHash("sha256").update(code.join("\n")).digest("hex").slice(0, 8);
-  const note = checksum ? [`(a program of the library, SHA-256 ${digest})`] : [];
+  const note = checksum ? [noteFor(code.join("\n"))] : [];
   return [...note, ...lines.filter((line) => !isCode(line))].map((line) => `${line}\n`).join("");
 }
 
 function libraryLines(): ReadonlySet<string> {
-  return (known ??= new Set(
+  return (linesCache ??= new Set(
     readdirSync(PROGRAMS, { recursive: true, encoding: "utf8" })
       .filter((path) => /\.(py|sh)$/.test(path))
       .flatMap((path) => readFileSync(join(PROGRAMS, path), "utf8").split("\n").map(bare)),

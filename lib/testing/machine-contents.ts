@@ -43,6 +43,7 @@ export interface MachineContents {
   readonly volumes: string[];
   readonly downloads: string[];
   readonly commands: string[];
+  readonly archiveChecks?: readonly string[];
 }
 
 export function describedContents({ description, largeFiles, commands, firstUnits }: DescribedMachine): MachineContents {
@@ -64,7 +65,14 @@ export function describedContents({ description, largeFiles, commands, firstUnit
     volumes: volumes.map(volumeLine).sort(naturalCompare),
     downloads: downloads.flatMap(downloadLines).sort(naturalCompare),
     commands: [...commands],
+    archiveChecks: downloads.flatMap((download) => ("check" in download ? archiveCheckLines(download.check) : [])),
   };
+}
+
+/** The version and the features that a command demands of an archive of Mesos. Empty for other commands. */
+export function archiveCheckLines(command = ""): string[] {
+  const [, path, version, features] = /^\/\S+ "\$1" (\/\S*) (\S+)((?: \w+=\S+)*)$/.exec(command) ?? [];
+  return path === undefined ? [] : [`${path}: must have Mesos ${[version, ...(features.match(/\w+(?==)/g) ?? [])].join(", ")}`];
 }
 
 /** Decodes base64 if the file is text. */

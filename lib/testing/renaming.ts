@@ -28,7 +28,7 @@ function replacing(pairs: readonly Pair[]): (line: string) => string {
 /** The name of a machine, the path of a construct, or both subjects of a name such as `file /etc/hosts in master-1`. */
 function subjectsOf(name: string): string[] {
   const subject = name.slice(name.indexOf(" ") + 1).replace(/\/\*$| \([\w.]+\)$/, "");
-  return /^(file|part) /.test(name) ? subject.split(/ in (.*)/, 2) : [subject];
+  return name.startsWith("file ") ? subject.split(/ in (.*)/, 2) : [subject];
 }
 
 /** Pairs the levels of two construct paths or host names, from the end. The directories of files are common words, so they are not renamed. */

@@ -29,6 +29,9 @@ const RECORDS: Readonly<Record<string, string | undefined>> = {
 /** The blocks for agents that leave the stack and for the place of voters, as a construct path or a Terraform address. They repeat the machines. */
 const BOOKKEEPING = /\/(agent removal|voter place)(\/|$)|^terraform_data\.[\w-]+_(agentremoval|voterplace)_/;
 
+/** The steps that an application waits for. They would appear if it is a child of its framework. */
+const OF_FRAMEWORK = /\/(Told(\[.*)?|ready)$/;
+
 /** The record and the early check follow from the other resources too. */
 const isBookkeeping = (label: string) =>
   BOOKKEEPING.test(label) ||
@@ -36,22 +39,49 @@ const isBookkeeping = (label: string) =>
   label.endsWith(EARLY_CHECK_ADDRESS) ||
   /^([^/]+\/)?early check$/.test(label);
 
-/** The arguments of all resources and data sources, and the options of the library's steps, as YAML by construct path. */
-export function resourcesIn(stacks: SynthesizedStacks): Record<string, string> {
-  const machines = new Set(stacks.nodes.flatMap(({ resources }) => resources.map(({ label }) => posix.dirname(label))));
+/** A resource, a data source, a step, or a different block of a stack. */
+export interface StackEntry {
+  /** Such as `Agents/Nodes/role (aws_iam_role)` or `output.Masters`. */
+  readonly name: string;
+  /** Such as `aws_iam_role`, `step`, or `output`. */
+  readonly type: string;
+  readonly values: unknown;
+}
+
+/** The construct path of an entry. */
+export function pathOf({ name }: StackEntry): string {
+  return asPath(name.replace(/ \([\w.]+\)$/, ""));
+}
+
+/** Locals, and the resources from `Testing.synth()`, have only an address that cdktf derives from their path. */
+function asPath(label: string): string {
+  return label.replace(/(?:data\.)?\w+\.([\w-]+)_[0-9A-F]{8}(\[.*\])?$/, (_, id: string) => id.replaceAll("_", "/"));
+}
+
+/** The values of entries as YAML, by their names. */
+export function textsOf(entries: readonly StackEntry[]): Record<string, string> {
+  return Object.fromEntries(entries.map(({ name, values }) => [name, yamlText(values)]));
+}
+
+/** The arguments of all resources and data sources, the options of the library's steps, and the other blocks. */
+export function entriesIn(stacks: SynthesizedStacks): StackEntry[] {
+  const machines = new Set(stacks.nodes.flatMap(({ resources }) => resources.map(({ label }) => posix.dirname(asPath(label)))));
   const resources = stacks.resources.filter(({ label }) => !isBookkeeping(label));
   const entries = resources.flatMap((resource) => {
     const { label, type } = resource;
     const [kind, values] = isStep(resource)
       ? ["step", stepOptions(resource)]
       : [type, argumentsOf(resource, [...(IN_EDGES[type] ?? []), ...onMachines(stacks, resource, machines)])];
-    const shown = { ...values, ...dependenciesOf(resource) };
+    const shown = { ...values, ...lifecycleOf(resource, values), ...dependenciesOf(resource) };
     return Object.keys(shown).length === 0 && type in IN_EDGES
       ? []
-      : [[`${label.replace(/\/Resource$/, "")} (${kind})`, yamlText(shown)]];
+      : { name: `${label.replace(/\/Resource$/, "")} (${kind})`, type: kind, values: shown };
   });
-  const blocks = stacks.otherBlocks.map(([name, block]) => [name, yamlText(mapTexts(block, parsedJson))]);
-  return Object.fromEntries([...entries.sort(([a], [b]) => naturalCompare(a, b)), ...blocks]);
+  const blocks = stacks.otherBlocks.map(([name, block]) => {
+    const type = name.endsWith(" (operations)") ? "operations" : posix.basename(name).split(".")[0];
+    return { name, type, values: mapTexts(block, parsedJson) };
+  });
+  return [...entries.sort((a, b) => naturalCompare(a.name, b.name)), ...blocks];
 }
 
 function argumentsOf({ args, expand }: SynthesizedResource, omitted: readonly string[]): object {
@@ -72,20 +102,29 @@ function onMachines(stacks: SynthesizedStacks, resource: SynthesizedResource, ma
     return ["content"];
   }
   if (type === "terraform_data") {
-    const record = machines.has(posix.dirname(label)) ? RECORDS[posix.basename(label)] : undefined;
-    return record !== undefined ? [record] : /\/stored (files|boot)\//.test(label) ? ["triggers_replace"] : [];
+    const path = asPath(label);
+    const record = machines.has(posix.dirname(path)) ? RECORDS[posix.basename(path)] : undefined;
+    return record !== undefined ? [record] : /\/stored ?(files|boot)\//.test(path) ? ["triggers_replace"] : [];
   }
   const isMachine = ["aws_instance", "aws_launch_template"].includes(type) && stacks.contentsOf(resource) !== undefined;
   return isMachine ? ["user_data", "user_data_base64"] : [];
 }
 
+/** `replace_triggered_by` has addresses that are not in a template. */
+function lifecycleOf({ readable }: SynthesizedResource, values: object): object {
+  const { lifecycle } = values as { readonly lifecycle?: { readonly replace_triggered_by?: unknown } };
+  const triggers = lifecycle?.replace_triggered_by;
+  return triggers === undefined ? {} : { lifecycle: { ...lifecycle, replace_triggered_by: mapTexts(triggers, readable) } };
+}
+
 /** A resource can depend on hundreds of others, so this names only the constructs around them. */
 function dependenciesOf({ label, raw, readable }: SynthesizedResource): { readonly after?: string } {
-  const own = label.split("/");
+  const own = asPath(label).split("/");
   const constructs = ((raw.depends_on ?? []) as readonly string[])
     .map((address) => readable(address.replace(/^\$\{(.*)\}$/, "$1")))
     .filter((other) => !isBookkeeping(other))
-    .map((other) => other.split("/"))
-    .map((path) => path.slice(0, path.findIndex((id, index) => id !== own[index]) + 1).join("/"));
+    .map((other) => asPath(other).split("/"))
+    .map((path) => path.slice(0, path.findIndex((id, index) => id !== own[index]) + 1).join("/"))
+    .map((path) => path.replace(OF_FRAMEWORK, ""));
   return constructs.length === 0 ? {} : { after: [...new Set(constructs)].sort(naturalCompare).join(", ") };
 }

@@ -11,11 +11,13 @@ interface Provisioner {
 }
 
 /** Fields of a program's input that repeat the machines or the settings, or are checksums of them. */
-const REPEATED = ["definition", "identity", "restarts", "firstDocker", "acls", "what"];
+const REPEATED = ["definition", "job", "schedule", "identity", "restarts", "firstDocker", "acls", "what"];
 
 /** Whether a resource runs one of the library's scripts during an apply. */
 export function isStep({ raw }: SynthesizedResource): boolean {
-  return /mesos_text_|mesos-constructs/.test(JSON.stringify(raw.provisioner ?? ""));
+  const json = JSON.stringify(raw.provisioner ?? "");
+  // A user's provisioner can run the command `mesos-constructs`.
+  return /"script_path":"[^"]*mesos-constructs|"PROGRAM":|, PROGRAM = |"IF_FAILED":/.test(json);
 }
 
 /** Where a step runs, with which credentials, and what its program gets. Its triggers repeat the machines or the settings. */
@@ -23,6 +25,8 @@ export function stepOptions({ raw, readable, expand }: SynthesizedResource): obj
   const provisioners = (raw.provisioner as ReadonlyArray<Record<string, Provisioner>>).flatMap(Object.values) as Provisioner[];
   const options = Object.assign(
     without(raw, ["//", "depends_on", "provisioner", "triggers", "triggers_replace"]),
+    // The commands of an `ArchiveBuilder` are nowhere else.
+    { commands: (raw.triggers_replace as { readonly commands?: string } | undefined)?.commands },
     ...provisioners.map(({ environment = {}, inline, connection }) => ({
       ...without(variablesOf(environment), ["PROGRAM"]),
       script: inline?.join("\n"),
@@ -32,7 +36,8 @@ export function stepOptions({ raw, readable, expand }: SynthesizedResource): obj
   return mapTexts<object>(options, (template) => {
     const parts = argumentParts("base64gzip", template) ?? templateParts(template);
     const text = joinParts(parts, (expression) => `\${${readable(expression)}}`);
-    return optionsIn(expand(text));
+    const asJson = joinParts(parts, (expression) => JSON.stringify(`\${${readable(expression)}}`).slice(1, -1));
+    return optionsIn(expand(text), expand(asJson));
   });
 }
 
@@ -47,13 +52,22 @@ function variablesOf(environment: object | string): object {
   return script === undefined ? { variables: environment } : { variables, SCRIPT: `\${${script}}` };
 }
 
-/** Returns `undefined` for a string that says nothing about the cluster. */
-function optionsIn(text: string): unknown {
+/**
+ * Returns `undefined` for a string that says nothing about the cluster.
+ *
+ * @param asJson the same text with references that are valid in the strings of JSON
+ */
+function optionsIn(text: string, asJson: string): unknown {
   // The rest of an update's script installs what `SynthesizedMachine` shows.
   if (/^first_boot$/m.test(text)) {
     return { healthSeconds: Number(/HEALTH_SECONDS:?=(\d+)/.exec(text)?.[1]) };
   }
-  const [, input] = /<<'PROGRAM' <<'INPUT'\n[^]*?\nPROGRAM\n([^]*?)\nINPUT$/m.exec(text) ?? [];
+  // The request for the instance of a build becomes JSON only when Terraform adds its tags.
+  const [, instanceType] = /^\{"InstanceType":"([\w.-]+)"/.exec(text) ?? [];
+  if (instanceType !== undefined) {
+    return { InstanceType: instanceType, request: text };
+  }
+  const [, input] = /<<'PROGRAM' <<'INPUT'\n[^]*?\nPROGRAM\n([^]*?)\nINPUT$/m.exec(asJson) ?? [];
   const value = parsedJson(input ?? withoutLibraryCode(text, { checksum: false }));
   if (isPlainObject(value)) {
     return Object.fromEntries(Object.entries(without(value as object, REPEATED)).map(([name, each]) => [name, inOneLine(each)]));

@@ -8,7 +8,7 @@ import { clusterText } from "./cluster-text";
 import { compacted } from "./compact-text";
 import { synthesizedMachines } from "./machines";
 import { connectionsIn, dnsRecordLines, edgeLines } from "./network";
-import { resourcesIn } from "./resources";
+import { entriesIn, textsOf } from "./resources";
 import { settingsIn } from "./settings";
 import { SynthesizedStacks } from "./stacks";
 import { isAppManifest, warningsIn } from "./synthesis-warnings";
@@ -140,7 +140,7 @@ export class SynthesizedCluster {
    * credentials. Providers, variables, and outputs have keys such as `output.Masters`.
    */
   public get resources(): Record<string, string> {
-    return resourcesIn(this.#stacks);
+    return textsOf(entriesIn(this.#stacks));
   }
 
   /**
@@ -160,7 +160,8 @@ export class SynthesizedCluster {
   }
 
   /**
-   * The complete cluster for one snapshot: machines, `settings`, `edges`, and `resources`. The library's programs appear only as checksums.
+   * The complete cluster for one snapshot: `settings`, the options of deployments, `edges`, machines, and `resources`. The library's
+   * programs, checks, and internal inputs appear only as checksums.
    *
    * @example
    *
@@ -169,14 +170,14 @@ export class SynthesizedCluster {
    * });
    */
   public get text(): string {
-    return clusterText(this);
+    return clusterText(this, entriesIn(this.#stacks));
   }
 
   /**
    * The same content as `text`, in a snapshot that is short enough to review. Similar machines, files, and resources show only their
    * differences from the first of their kind, such as `~ machine master-2 is like machine master-1`. The first lines explain the notation.
    *
-   * It omits nothing, so it changes whenever `text` does.
+   * Applications and jobs always appear in full. It omits nothing, so it changes whenever `text` does.
    *
    * @example
    *

@@ -124,6 +124,9 @@ export class SynthesizedMachine {
    */
   public readonly _securityGroups: readonly string[];
 
+  /** @internal */
+  public readonly _archiveChecks: readonly string[];
+
   readonly #cloudConfig?: () => CloudConfigTemplate;
 
   private constructor(contents: MachineContents, inStack: MachineInStack) {
@@ -142,6 +145,7 @@ export class SynthesizedMachine {
     this.downloads = contents.downloads;
     this.commands = contents.commands;
     this.resources = [...resources];
+    this._archiveChecks = contents.archiveChecks ?? [];
     this._pool = pool;
     this._scaling = scaling;
     this._securityGroups = securityGroups;

@@ -25,15 +25,24 @@ interface Entry {
 /** Each level of groups is compared once more, so the limit keeps the work linear. */
 const MAX_SCOPES = 6;
 
+/** The first sections have the user's applications, jobs, and open ports, which a reader must see in full. */
+const UNABRIDGED = ["# settings", "# resources of applications and jobs", "# deployment options", "# connections"];
+
+/** The index of the first line that `compactText` may shorten. */
+export function endOfUnabridged(lines: readonly string[]): number {
+  const end = lines.findIndex((line, index) => (index === 0 || line.startsWith("# ")) && !UNABRIDGED.includes(line));
+  return end < 0 ? lines.length : end;
+}
+
 /** Finds the blocks of a string. Any text is valid: lines that fit no pattern belong to no block. */
 export function blocksOf(lines: readonly string[]): TextBlock[] {
-  return rangesIn(lines, { start: 0, end: lines.length }, /^# /).flatMap((section) => {
+  return rangesIn(lines, { start: endOfUnabridged(lines), end: lines.length }, /^# /).flatMap((section) => {
     const title = lines[section.start].slice("# ".length);
     if (title.startsWith("machine ")) {
       return { ...section, name: title, family: "machine", children: filesOf(lines, section, title.slice("machine ".length)) };
     }
     const ranges = rangesIn(lines, { ...section, start: section.start + 1 }, /^[^ ]/);
-    const entries = ranges.map((range) => entryOf(lines, range, title));
+    const entries = ranges.map((range) => entryOf(lines, range));
     return grouped(entries, 0);
   });
 }
@@ -60,22 +69,15 @@ function filesOf(lines: readonly string[], machine: Range, machineName: string):
     });
 }
 
-function entryOf(lines: readonly string[], range: Range, section: string): Entry {
+function entryOf(lines: readonly string[], range: Range): Entry {
   const title = lines[range.start].replace(/:$/, "");
-  const [path, type] = title.split(/ \(| -> /);
-  // Providers, locals, outputs, and the library's notes for its commands follow the resources of all stacks.
-  const isResource = type !== undefined && type !== "operations)";
-  const kind = ["connections", "settings"].includes(section) ? section.slice(0, -1) : isResource ? "resource" : "block";
-  const block = { ...range, name: `${kind} ${title}`, family: `${kind} ${type}`, children: partsOf(lines, range, title) };
+  const [path, type] = title.split(" (");
+  // Providers, locals, and outputs follow the resources of all stacks.
+  const kind = type === undefined ? "block" : "resource";
+  // The resource of a pool differs from that of one machine in most of its references.
+  const isRepeated = lines.slice(range.start, range.end).some((line) => line.startsWith("  for_each: "));
+  const block = { ...range, name: `${kind} ${title}`, family: `${kind} ${type} ${isRepeated}`, children: [] };
   return { block, kind, scopes: path.split("/").slice(0, -1).slice(0, MAX_SCOPES) };
-}
-
-/** The values on the second level of an entry's YAML, such as the health checks of each machine. */
-function partsOf(lines: readonly string[], entry: Range, title: string): TextBlock[] {
-  return rangesIn(lines, entry, /^ {0,4}[^ ]/).flatMap((range) => {
-    const [, key] = /^ {4}([\w.-]+):$/.exec(lines[range.start]) ?? [];
-    return key === undefined ? [] : { ...range, name: `part ${key} in ${title}`, family: "part", children: [] };
-  });
 }
 
 /** Joins neighboring entries below the same construct into a block. */

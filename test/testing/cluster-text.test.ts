@@ -46,7 +46,9 @@ const missingIn = (lines: readonly string[], others: readonly string[]) => {
 
 test("shows a wider policy, alarms without actions, a shorter retention, and a changed script, each in its own line", () => {
   const changed = snapshot({ action: "s3:*", alarmActions: [], days: 2, word: "goodbye" });
-  expect(missingIn(changed, usual)).toEqual(["echo goodbye", "- s3:*", "alarm_actions: []", "interval: 2"]);
+  // Without actions, the machines have no alarms, so the library looks up fewer values.
+  const lookups = expect.stringMatching(/^SHA-256 /);
+  expect(missingIn(changed, usual)).toEqual(["echo goodbye", "- s3:*", "alarm_actions: []", "interval: 2", lookups]);
   expect(missingIn(usual, changed)).toContain(`- ${TOPIC}`);
 });
 
@@ -71,7 +73,7 @@ test("hides the credentials of providers and backends", () => {
 
 test("contains no program of the library, no encoded text, and no path of this computer", () => {
   const text = `${usual.join("\n")}${SynthesizedCluster.fromStack(new Platform(Testing.app(), "platform")).text}`;
-  expect(text).toContain("/usr/local/sbin/write-secrets (0755):\n    (a program of the library, SHA-256 ");
+  expect(text).toContain("/usr/local/sbin/write-secrets (0755): (a program of the library, SHA-256 ");
   expect(text.match(/^.*(^ *def \w+\(|base64gzip|TfToken).*$/gm)?.map((line) => line.slice(0, 200))).toBeUndefined();
   expect(text).not.toContain(process.cwd());
 });

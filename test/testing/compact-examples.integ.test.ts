@@ -3,6 +3,7 @@ import { describeUnless } from "../support/describe-unless";
 import { cloudConfigErrors, missingSchema } from "../support/formats/cloud-init-schema";
 import { expandText } from "../support/formats/expand-text";
 import { EXAMPLES, stacksOf } from "../support/scenarios/examples";
+import { privateLines } from "./private-lines";
 
 describe.each(Object.entries(EXAMPLES))("the example %s", (_, create) => {
   let cluster: SynthesizedCluster;
@@ -15,6 +16,10 @@ describe.each(Object.entries(EXAMPLES))("the example %s", (_, create) => {
     const { text, compactText } = cluster;
     expect(expandText(compactText)).toBe(text);
     expect(compactText.length).toBeLessThan(text.length);
+  });
+
+  test("shows none of the library's programs or private names", () => {
+    expect(privateLines(cluster.text)).toEqual([]);
   });
 
   describeUnless(missingSchema, "has cloud-configs", () => {

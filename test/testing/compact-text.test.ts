@@ -50,6 +50,16 @@ test("a heading and its only line share a line", () => {
   ]);
 });
 
+test.each([
+  [["  /a.conf:", "    [Unit]", "    After=b"], "  /a.conf: → [Unit] · After=b"],
+  [["    PrivateTmp=yes", "    ProtectHome=yes"], "    PrivateTmp=yes · ProtectHome=yes"],
+  [["zones:", "  - a", "  - b"], "zones: → - a · - b"],
+  [['"rules": [', "  {}", "],"], '"rules": [ → {} ],'],
+])("short lines that belong together share a line: %j", (lines, joined) => {
+  expect(compactLines(lines)).toEqual([joined]);
+  expect(expandText(`\n${joined}`)).toBe(lines.join("\n"));
+});
+
 test("a large machine that differs too much appears in full", () => {
   const large = (name: string, order: number) =>
     machine(name, ...Array.from({ length: 3000 }, (_, index) => `    line ${(index * order) % 3000}`));
@@ -81,6 +91,7 @@ test("hostile texts expand to exactly their original", () => {
       " in ",
     ],
     ...["# ", "files", "$&", "(", " (x)", "/*", "[", "\r", "\u2028", "- ", "--", "! ", "+ ", "😀", "__proto__"],
+    ...[" · ", "·", " [", "]", "],", "[Unit]", "After=", "PrivateTmp=", '"a",'],
   );
   const words = fc.array(word, { maxLength: 3 }).map((parts) => parts.join(""));
   const line = fc.tuple(fc.constantFrom("  ", "  ", "    ", "    ", "      ", ""), words).map((parts) => parts.join(""));

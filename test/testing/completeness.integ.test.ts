@@ -13,9 +13,6 @@ const SAMPLE_SIZE = 30;
 /** Hundreds of flags end in the same few files, and would crowd the others out of a sample. */
 const FLAGS = /\.(flags|acls|libprocess)\.|Service\.options\./;
 
-/** These can change only the check of an archive, which snapshots omit: see docs/limits/testing.md. */
-const OMITTED = /MesosPackages\.archive\(props\)\.(javaBindings|seccompIsolator|xfsDiskIsolator)$/;
-
 const PLACES = new Map(allPlaces().map((place) => [place.label, place]));
 
 test("a property that changes the stack changes the snapshot", () => {
@@ -38,7 +35,7 @@ test("a property that changes the stack changes the snapshot", () => {
       : fc.constant(all.filter((label) => new RegExp(PROPERTIES).test(label)));
   const property = fc.property(fc.noShrink(fc.noBias(chosen)), (labels) => {
     const results = labels.map((label) => compare(PLACES.get(label) as Place));
-    expect(labels.filter((label, index) => results[index] === "missed" && !OMITTED.test(label))).toEqual([]);
+    expect(labels.filter((_, index) => results[index] === "missed")).toEqual([]);
     // Values that are all refused would pass the rest. About two thirds of the places accept two of them.
     expect(results.filter((result) => result === "shown").length).toBeGreaterThan(labels.length / 5);
   });

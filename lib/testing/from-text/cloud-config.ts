@@ -3,7 +3,16 @@ import { shellQuote } from "../../machine/files/formats";
 import { CANDIDATE } from "../../machine/machine-contents";
 import { MachineFile } from "../../machine/machine-fragment";
 import { MIRRORED_PACKAGES } from "../../machine/software/mirrored-packages";
-import { dcosLine, directoryLine, MachineContents, shownFile, SynthesizedFile, userLine, volumeLine } from "../machine-contents";
+import {
+  archiveCheckLines,
+  dcosLine,
+  directoryLine,
+  MachineContents,
+  shownFile,
+  SynthesizedFile,
+  userLine,
+  volumeLine,
+} from "../machine-contents";
 import { naturalCompare } from "../names";
 import { argumentParts, joinParts } from "../terraform-template";
 
@@ -56,6 +65,7 @@ export function readCloudConfig(
     directories: readDirectories(commands),
     volumes: readVolumes(files),
     downloads: [...readDownloads(commands), ...readDcosDownloads(commands, "dcos_fetch", "dcos_unpack")].sort(naturalCompare),
+    archiveChecks: commands.flatMap(([start, , check]) => (start === "why=$(sh" ? archiveCheckLines(check) : [])),
     firstBoot: runcmd.join("\n"),
     commands: bootcmd.filter((command) => systemctl(command) === undefined).map((c) => c.map(shellQuote).join(" ")),
   };

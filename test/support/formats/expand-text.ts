@@ -36,8 +36,14 @@ export function expandText(compact: string): string {
 }
 
 function separated(line: string): string[] {
-  const indent = line.search(/[^ ]/);
-  return line.split(" → ").map((part, depth) => (depth === 0 ? part : `${" ".repeat(indent + 2 * depth)}${part}`));
+  const indent = " ".repeat(Math.max(0, line.search(/[^ ]/)));
+  const [heading, below] = line.split(/ → (.*)/s);
+  const neighbors = heading.split(" · ").map((part, index) => (index === 0 ? part : `${indent}${part}`));
+  if (below === undefined) {
+    return neighbors;
+  }
+  const [inner, bracket] = heading.endsWith("[") ? below.split(/ (\],?)$/) : [below];
+  return [...neighbors, ...separated(`${indent}  ${inner}`), ...(bracket === undefined ? [] : [`${indent}${bracket}`])];
 }
 
 function changed(model: readonly string[], rename: (line: string) => string, changes: readonly string[]): string[] {
