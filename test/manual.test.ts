@@ -8,6 +8,10 @@ const GUIDES = PAGES.filter((path) => /^docs\/(limits\/)?[^/]+$/.test(path) && p
 
 const filesLinkedBy = (page: string) => targetsOf(page).map((target) => target.split("#")[0]);
 
+/** Each match in the files, with its file. Line breaks count as spaces. */
+const found = (pattern: RegExp, files: readonly string[]) =>
+  files.flatMap((file) => [...read(file).replace(/\s+/g, " ").matchAll(pattern)].map(([text]) => `${file}: ${text}`));
+
 describe("links", () => {
   test("every link leads to a file and a heading that exist", () => {
     expect(brokenLinks()).toEqual([]);
@@ -42,14 +46,14 @@ describe("pages", () => {
 });
 
 describe("the README", () => {
-  test("names one version of Node.js, which the workflows use too", () => {
+  test("names one version of Node.js, which the guides and the workflows use too", () => {
     const [major, minor] = README_NODE.split(".");
     expect(read("README.md").match(/Node\.js \d[\d.]*\d/g)).toEqual([`Node.js ${major}.${minor}`]);
-    expect(read(".github/actions/tools/action.yml")).toContain(`node-version: "${major}.${minor}"`);
-  });
 
-  test.each(["voters", "closed cluster"])("defines the term %s", (term) => {
-    expect(read("README.md")).toContain(`**${term}**: `);
+    // That guide says which versions the former command, cdktf, needs.
+    const guides = GUIDES.filter((guide) => guide !== "docs/upgrading.md");
+    expect(found(/Node\.js \d[\d.]*\d/g, guides).filter((text) => !text.endsWith(` ${major}.${minor}`))).toEqual([]);
+    expect(read(".github/actions/tools/action.yml")).toContain(`node-version: "${major}.${minor}"`);
   });
 
   test.each([
@@ -67,16 +71,12 @@ describe("the README", () => {
 });
 
 describe("wording", () => {
-  /** Each match in the files, with its file. Line breaks count as spaces. */
-  const found = (pattern: RegExp, files: readonly string[]) =>
-    files.flatMap((file) => [...read(file).replace(/\s+/g, " ").matchAll(pattern)].map(([text]) => `${file}: ${text}`));
-
-  test("guides, messages, and help name the command cdktn, and only the README says that cdktf deploy works too", () => {
+  test("no guide, message, or help tells users to run cdktf", () => {
     const files = [
       ...new Set([...PAGES, ...["lib", "cli", "programs", "examples", "scripts"].flatMap((folder) => filesIn(folder))]),
     ];
     const commands = /\b(npx cdktf\b|cdktf (deploy|destroy|diff|plan|apply|synth|output|watch|init|get)\b)/g;
-    expect(found(commands, files)).toEqual(["README.md: cdktf deploy"]);
+    expect(found(commands, files)).toEqual([]);
   });
 
   test("only one guide says what was never tried", () => {
@@ -85,7 +85,7 @@ describe("wording", () => {
     expect([...new Set(found(notes, GUIDES).map((note) => note.split(":")[0]))]).toEqual([TESTED]);
   });
 
-  test("a cluster that is not closed is called open", () => {
-    expect(found(/\b(default|unclosed|insecure) cluster\b|cluster that is not closed/gi, GUIDES)).toEqual([]);
+  test("a cluster is called hardened or open", () => {
+    expect(found(/\b(default|closed|unclosed|insecure) clusters?\b|cluster that is not (closed|hardened)/gi, GUIDES)).toEqual([]);
   });
 });

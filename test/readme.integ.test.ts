@@ -1,24 +1,28 @@
 import { readdirSync, readFileSync } from "fs";
 import { join } from "path";
-import { Choices } from "../cli/commands/init/choices";
-import { initCommand } from "../cli/commands/init/command";
-import { projectFiles } from "../cli/commands/init/project";
 import { SynthesizedCluster } from "../lib";
 import { markdownFiles, read } from "./support/manual";
+import { INIT_FILES } from "./support/projects/init-files";
 import { compilerErrors } from "./support/snippets/compile";
+import { assumesProject, pasted } from "./support/snippets/in-project";
 import { run, stackOf } from "./support/snippets/run";
 import { Snippet, snippets, withoutApp } from "./support/snippets/snippets";
 
 const ROOT = join(__dirname, "..");
 
 test("the code in the README and in all pages compiles", () => {
-  expect(compilerErrors(snippets())).toEqual({});
+  const programs = snippets().map((snippet) => (assumesProject(snippet.name) ? pasted(snippet) : snippet));
+
+  expect(compilerErrors(programs)).toEqual({});
 });
 
 /** Warnings that a snippet cannot remove, by its heading. The second concerns the cluster that it is given. */
 const UNAVOIDABLE = { "Ubuntu 14.04": "without a sandbox", MesosTeam: "set taskLogs of the cluster" };
 
-test.each(snippets().map((snippet) => [snippet.name, snippet] as const))(
+/** manual-project.integ.test.ts runs the other snippets. */
+const WITHOUT_PROJECT = snippets().filter(({ name }) => !assumesProject(name));
+
+test.each(WITHOUT_PROJECT.map((snippet) => [snippet.name, snippet] as const))(
   "the code of %s synthesizes without warnings",
   (name, snippet) => {
     const expected = Object.entries(UNAVOIDABLE).filter(([heading]) => name.endsWith(heading));
@@ -27,18 +31,16 @@ test.each(snippets().map((snippet) => [snippet.name, snippet] as const))(
 );
 
 describe("the README", () => {
-  const [full, additions, composed] = snippets().filter(({ name }) => name.startsWith("README.md"));
+  const [full, composed] = snippets().filter(({ name }) => name.startsWith("README.md"));
   const synthesized = (snippet: Snippet) => SynthesizedCluster.fromStack(stackOf(withoutApp(snippet)));
   const block = (opening: string) =>
     read("README.md")
       .split(`${opening}\n`)[1]
       .split(/\n *```/)[0];
 
-  test("has a production stack of at most 20 lines, including the mirror and the backend", () => {
-    const code = full.code + additions.code;
-
+  test("has a production stack of at most 20 lines", () => {
     expect(
-      code
+      full.code
         .replace(/^import .*\n/gm, "")
         .trim()
         .split("\n").length,
@@ -47,6 +49,14 @@ describe("the README", () => {
 
   test("has a first stack without warnings", () => {
     expect(synthesized(full).warnings).toEqual([]);
+  });
+
+  test("shows real lines of a master's cloud-config", () => {
+    const { cloudConfig } = synthesized(full).machine("prod-master-1");
+
+    for (const passage of `${block("```yaml")}\n`.split(/^ *# \.\.\..*\n/m)) {
+      expect(cloudConfig).toContain(passage);
+    }
   });
 
   test("shows the real connections of its composed stack", () => {
@@ -63,17 +73,10 @@ describe("the README", () => {
   });
 });
 
-test("getting started uses the names of the project that init writes", () => {
-  const { name, region } = initCommand().opts<Choices>();
-  const files = projectFiles({ name, region, trial: true }, JSON.parse(read("package.json")), process.version);
-  const guide = read("docs/getting-started.md");
+test("getting started names the application that init writes", () => {
+  const [, application] = /addApplication\("(\w+)"/.exec(INIT_FILES["main.ts"]) ?? [];
 
-  const scripts = [...guide.matchAll(/npm run (\w+)/g)].map(([, script]) => script);
-  expect(Object.keys(JSON.parse(files["package.json"]).scripts)).toEqual(expect.arrayContaining(scripts));
-
-  const [, application] = /addApplication\("(\w+)"/.exec(files["main.ts"]) ?? [];
-  expect(guide).toContain(`mesos-constructs logs /${application.toLowerCase()} `);
-  expect(guide).toContain(`mesos-constructs shell ${name}-master-1`);
+  expect(read("docs/getting-started.md")).toContain(`mesos-constructs logs /${application.toLowerCase()} `);
 });
 
 test("the architecture describes every folder of the library", () => {

@@ -24,7 +24,7 @@ export const GIVEN = {
  */
 function moduleOf(snippet: Snippet): string {
   const { code } = snippet;
-  if (/^import /m.test(code) && !Object.keys(GIVEN).some((name) => takes(snippet, name))) {
+  if (snippet.isProgram || (/^import /m.test(code) && !Object.keys(GIVEN).some((name) => takes(snippet, name)))) {
     return code;
   }
   const imports = [...code.matchAll(/^import .*\n/gm)].map(([line]) => line);

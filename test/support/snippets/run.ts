@@ -1,17 +1,7 @@
 import { mkdtempSync, rmSync } from "fs";
 import { tmpdir } from "os";
 import { join } from "path";
-import * as ecrRepository from "@cdktf/provider-aws/lib/ecr-repository";
-import * as flowLog from "@cdktf/provider-aws/lib/flow-log";
-import * as lambda from "@cdktf/provider-aws/lib/lambda-invocation";
-import * as provider from "@cdktf/provider-aws/lib/provider";
-import * as zone from "@cdktf/provider-aws/lib/route53-zone";
-import * as zoneAssociation from "@cdktf/provider-aws/lib/route53-zone-association";
-import * as s3Bucket from "@cdktf/provider-aws/lib/s3-bucket";
-import * as securityGroup from "@cdktf/provider-aws/lib/security-group";
-import * as webAclAssociation from "@cdktf/provider-aws/lib/wafv2-web-acl-association";
 import * as cdktf from "cdktf";
-import * as library from "../../../lib";
 import {
   MachineAccess,
   MarathonPackages,
@@ -27,22 +17,14 @@ import { DEFAULT_LOCK_FILE } from "../../../lib/contracts/software/lock-file";
 import { pluginLockFor } from "../../fakes/vendors/update-center";
 import { newNetwork, newStack, Synthesized, warnings } from "../cluster";
 import { savedDirectory } from "../inputs/user-files";
+import { inFolder, loadModule } from "../projects/run-project";
 import { GIVEN, runnable } from "./compile";
 import { Snippet, takes } from "./snippets";
 
-/** The modules that snippets can import. */
-const MODULES: Record<string, unknown> = {
-  cdktf,
-  "@cdktf/provider-aws/lib/lambda-invocation": lambda,
-  "@cdktf/provider-aws/lib/provider": provider,
-  "@cdktf/provider-aws/lib/ecr-repository": ecrRepository,
-  "@cdktf/provider-aws/lib/flow-log": flowLog,
-  "@cdktf/provider-aws/lib/route53-zone": zone,
-  "@cdktf/provider-aws/lib/route53-zone-association": zoneAssociation,
-  "@cdktf/provider-aws/lib/s3-bucket": s3Bucket,
-  "@cdktf/provider-aws/lib/security-group": securityGroup,
-  "@cdktf/provider-aws/lib/wafv2-web-acl-association": webAclAssociation,
-  "mesos-constructs": library,
+/** What sample tests get. Instead of comparing a snapshot, they check that the value is not empty. */
+export const TEST_GLOBALS = {
+  test: (_: string, body: () => void) => body(),
+  expect: (value: unknown) => ({ ...expect(value), toMatchSnapshot: () => expect(value).not.toBe("") }),
 };
 
 const files = (name: string) => ({ url: `https://files.example.com/${name}`, sha256: "0123456789abcdef".repeat(4) });
@@ -146,25 +128,14 @@ export function synthesizeIn(folder: string, code: string): void {
 
 function evaluate(snippet: Snippet, folder: string, outputs: string, values: Readonly<Record<string, unknown>>): void {
   process.env.CDKTF_OUTDIR = outputs;
-  const directory = process.cwd();
-  process.chdir(folder);
   try {
     const exported: { run?: () => void } = {};
-    new Function("require", "exports", "test", "expect", ...Object.keys(values), runnable(snippet))(
-      (name: string) => MODULES[name],
-      exported,
-      (_: string, body: () => void) => body(),
-      shown,
-      ...Object.values(values),
-    );
-    exported.run?.();
+    const scope = { require: loadModule, exports: exported, ...TEST_GLOBALS, ...values };
+    inFolder(folder, () => {
+      new Function(...Object.keys(scope), runnable(snippet))(...Object.values(scope));
+      exported.run?.();
+    });
   } finally {
-    process.chdir(directory);
     delete process.env.CDKTF_OUTDIR;
   }
-}
-
-/** Replaces `expect` in snippets. Instead of comparing a snapshot, it checks that the value is not empty. */
-function shown(value: string) {
-  return { toMatchSnapshot: () => expect(value).not.toBe("") };
 }

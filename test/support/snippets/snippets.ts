@@ -9,6 +9,8 @@ export interface Snippet {
   readonly name: string;
   /** The code, with sample values for the reader's placeholders. */
   readonly code: string;
+  /** Whether the code is a whole file, which gets no further imports or variables. */
+  readonly isProgram?: boolean;
   /** Files that it can read, by relative path: the code blocks of its page that have a `title="path"`. */
   readonly files?: Readonly<Record<string, string>>;
 }
