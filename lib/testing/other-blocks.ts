@@ -1,6 +1,6 @@
 import type { ManifestLocal } from "../contracts/manifests/nodes";
 import { namesPassword } from "../contracts/secrets/secret-names";
-import { isOfRecord } from "../contracts/stack/record-name";
+import { isOfRecord, RECORD_NAME } from "../contracts/stack/record-name";
 import { VERSION_OUTPUT } from "../contracts/stack/version";
 import { isPlainObject } from "../core/plain-object";
 import { without } from "./yaml-text";
@@ -22,7 +22,23 @@ export function otherBlocksOf(json: Block): Array<[string, unknown]> {
       .map(([name, block]): [string, unknown] => [`${kind}.${name}`, kind === "provider" ? hideCredentials(block) : block]),
   );
   // The path of a local state differs between computers.
-  return [...manifestsOf(json), ["terraform", { ...terraform, backend: hideCredentials(without(backend, ["local"])) }], ...named];
+  return [
+    ...manifestsOf(json),
+    ...protectedIn(json),
+    ["terraform", { ...terraform, backend: hideCredentials(without(backend, ["local"])) }],
+    ...named,
+  ];
+}
+
+/** The constructs in the stack's record, by what they must not lose. Properties such as `deletionProtection` change nothing else. */
+function protectedIn({ locals = {} }: Block): Array<[string, unknown]> {
+  const pages = ((locals as Block)[`${RECORD_NAME}_pages`] ?? []) as Array<Array<Record<"kind" | "name" | "rule", string>>>;
+  const byKind = new Map<string, string>();
+  for (const { kind, name, rule } of pages.flat().filter((entry) => entry.rule !== "informs")) {
+    const key = rule === "leavesStack" ? `${kind} (removal)` : kind;
+    byKind.set(key, byKind.has(key) ? `${byKind.get(key)}, ${name}` : name);
+  }
+  return byKind.size === 0 ? [] : [["guarded against loss", Object.fromEntries(byKind)]];
 }
 
 /** What commands such as `status` and `replace` know about machines. */

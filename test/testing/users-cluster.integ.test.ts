@@ -37,6 +37,10 @@ describe("the README's stack", () => {
     expect(usual).toEqual(expect.arrayContaining(["    administrator: admin", "  rollback: true"]));
   });
 
+  test("shows what plans guard against loss", () => {
+    expect(usual).toContain("  znode of Metronome (removal): prod/Cluster/Metronome");
+  });
+
   test("shows a new image, schedule, or flag in one line each", () => {
     const changed = snapshot({ image: "nginx:1.28", cron: "0 4 * * *", flags: { offerTimeout: Duration.minutes(5) } });
     const added = changed.filter((line) => !usual.includes(line)).map((line) => line.trim());
