@@ -118,10 +118,9 @@ function withLiteral(slot: Slot, text: string): string[] | undefined {
 /** Attributes of resources are unknown to `terraform console`. */
 const ATTRIBUTE = /\b((data\.)?(aws_\w+|null_resource|terraform_data)\.[\w-]+|each|self|local)(\[each\.key\]|\[\d\]|\.[\w-]+)+/g;
 
+const STORED_TEXT = /\(local\.mesos_texts\)\.\w+/g;
+
 function fakeValueOf(attribute: string): string {
-  if (attribute.startsWith("local.mesos_text_")) {
-    return '""';
-  }
   return /\.locations$/.test(attribute)
     ? "[]"
     : /^local\.|\.tags$/.test(attribute)
@@ -154,7 +153,7 @@ function templatesWith({ stack, subject }: Fixtures, pattern: RegExp): string[] 
         pattern,
       ),
     )
-    .map((text) => text.replace(ATTRIBUTE, fakeValueOf));
+    .map((text) => text.replace(STORED_TEXT, '""').replace(ATTRIBUTE, fakeValueOf));
 }
 
 /** Terraform needs seconds for each MB, and most of a long text are the library's programs. This keeps the lines or files that match. */

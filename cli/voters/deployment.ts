@@ -1,9 +1,9 @@
-import { isDeepStrictEqual } from "node:util";
 import { ClusterMachine } from "../cluster/cluster-machine";
 import { Change, Plan } from "../cluster/plan";
 import { Terraform } from "../cluster/terraform";
 import { Failure } from "../failure";
 import { Operation } from "../operation/operation";
+import { haveSameResources } from "../stacks/same-resources";
 import { readStacks, Stack } from "../stacks/stacks";
 import { withReminders } from "../terminal/progress";
 import { App, stackNameOf } from "./app";
@@ -52,7 +52,7 @@ export function deploy(app: App, { stack, activity, targets = [] }: Deployment, 
 /** Throws an error if another process has overwritten the synthesized stack. */
 function checkOwnSynthesis({ options }: App, stack: Stack): void {
   const [onDisk] = readStacks({ output: options.output }, [stackNameOf(stack)]);
-  if (!isDeepStrictEqual(onDisk.json.resource, stack.json.resource)) {
+  if (!haveSameResources(onDisk, stack)) {
     throw new Failure(
       `a different program has synthesized ${stackNameOf(stack)} during this step`,
       "run this command again, and nothing else in its folder",

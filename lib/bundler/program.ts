@@ -10,13 +10,15 @@ export const PROGRAMS = join(__dirname.replace(/[\\/](lib|build)([\\/](bundler|c
 /** The comment at the top of a program describes it for readers. Machines do not need it. */
 const DESCRIPTION = /^(#.*\n)+\n/;
 
+const nameCache = new Map<string, string>();
+
 /**
  * Reads a shell program from the folder `programs/`.
  *
  * @param files its parts. Each part can use the definitions of the previous ones
  */
 export function program(...files: string[]): string {
-  return files.map((file) => sourceOf(file).replace(DESCRIPTION, "")).join("\n");
+  return named(files[files.length - 1], files.map((file) => sourceOf(file).replace(DESCRIPTION, "")).join("\n"));
 }
 
 /** Like `program`, for a Groovy script. Machines get it without comments. */
@@ -27,7 +29,17 @@ export function groovyProgram(...files: string[]): string {
 const loadModule = cached((name) => parseModule(name, sourceOf(`${join(...name.split("."))}.py`)));
 
 /** The script of an entry point of the Python package `programs/`, such as `api.deploy`. Call it on first use, to keep the library's import fast. */
-export const pythonProgram = cached((entry) => bundle(entry, loadModule));
+export const pythonProgram = cached((entry) => named(entry, bundle(entry, loadModule)));
+
+/** The entry point or the last file of a text from `pythonProgram()` or `program()`. Undefined for any other text. */
+export function programName(text: string): string | undefined {
+  return nameCache.get(text.trimEnd());
+}
+
+function named(name: string, text: string): string {
+  nameCache.set(text.trimEnd(), name);
+  return text;
+}
 
 function sourceOf(file: string): string {
   return withAdvisedCommands(readFileSync(join(PROGRAMS, file), "utf8"));

@@ -1,7 +1,6 @@
 import { program, pythonProgram } from "../bundler/program";
 import { dataVolumeUnit, diskUnits, mountCommand, volumeDevice } from "../machine/data-volume";
 import { shellQuote } from "../machine/files/formats";
-import { LONG_TEXT } from "../machine/files/long-text";
 import { inlineFiles, runObject, StoredFiles } from "../machine/files/stored-files";
 import { allPackages, keyDownloads, machineFiles, namesOf, sysctlCommands } from "../machine/machine-contents";
 import { MachineConfig } from "../machine/merge";
@@ -48,7 +47,7 @@ export function renderScript(machine: MachineConfig, options: ScriptOptions = {}
   ]);
 }
 
-/** The parts of a machine's script that other machines can have too: the library's programs, and long files such as installed programs. */
+/** The parts of a machine's script that other machines can have too: the library's programs, and the definitions that an adoption compares. */
 export function commonParts(machine: MachineConfig, options: ScriptOptions): string[] {
   const { definitions = "" } = options;
   const programs = [
@@ -61,8 +60,7 @@ export function commonParts(machine: MachineConfig, options: ScriptOptions): str
     ...claimProgram(machine),
     ...releaseGateParts(options),
   ];
-  const files = machineFiles(machine).flatMap(({ content }) => (content.length < LONG_TEXT ? [] : content));
-  return [definitions, ...programs, ...files].map((text) => text.trimEnd());
+  return [definitions, ...programs].map((text) => text.trimEnd());
 }
 
 function scriptMachine(machine: MachineConfig): ScriptMachine {

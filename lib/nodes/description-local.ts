@@ -4,12 +4,11 @@ import { DESCRIPTION_KEY } from "../contracts/stack/description-key";
 import { describeMachine, MachineDescription } from "../contracts/stack/machine-description";
 import { mapTexts } from "../core/plain-object";
 import { IResolveContext, TerraformLocal, TerraformResource } from "../core/terraform";
-import { LONG_TEXT } from "../machine/files/long-text";
 import { MachineConfig } from "../machine/merge";
 import { terraformAddress } from "../terraform/dependencies";
-import { shareParts } from "../terraform/shared-texts";
 import { lazyValue, renderTemplate, resolveTemplate } from "../terraform/template";
 import { escapeTemplate } from "../terraform/template-text";
+import { SharedTexts } from "../terraform/texts/shared-texts";
 import { MachineBuilder } from "./machine-builder";
 
 /** A machine in a synthesized stack. Only its description reaches the state, and the rest is for snapshots. */
@@ -75,7 +74,7 @@ export function addDescription(
     };
     return {
       mesosConstructsMachine: {
-        ...mapTexts<typeof machine>(machine, (text) => (isPlain(text) ? text : template(withSharedText(scope, text)))),
+        ...mapTexts<typeof machine>(machine, (text) => (isPlain(text) ? text : template(text))),
         placeholders: Object.fromEntries(known().map(([name, reference]) => [name, escapeTemplate(template(reference))])),
       },
     };
@@ -83,18 +82,15 @@ export function addDescription(
   // cdktf prepares a stack to find its references to other stacks. The library's user data or script has the same ones.
   const value = lazyValue((context) => (context.preparing && hasOwnUserData() ? undefined : produce(context)));
   // Members of a group have their host name as ID, which contains no space.
-  const { friendlyUniqueId: local } = new TerraformLocal(scope, "machine description", value);
-  return { [DESCRIPTION_KEY]: `\${sensitive(jsonencode(local.${local}.mesosConstructsMachine.description))}` };
+  const local = new TerraformLocal(scope, "machine description", value);
+  SharedTexts.of(scope).addLocal(local, "files");
+  SharedTexts.of(scope).addArguments(resource, "user_data", "user_data_base64");
+  return { [DESCRIPTION_KEY]: `\${sensitive(jsonencode(local.${local.friendlyUniqueId}.mesosConstructsMachine.description))}` };
 }
 
-/** Most texts are short, and have nothing to escape or resolve. */
+/** Most texts have nothing to escape or resolve. */
 function isPlain(text: string): boolean {
-  return text.length < LONG_TEXT && !/[$%]\{/.test(text);
-}
-
-/** Update scripts share the same long texts. */
-function withSharedText(scope: Construct, text: string): string {
-  return text.length < LONG_TEXT ? text : shareParts(scope, text, [text.trimEnd()]);
+  return !/[$%]\{/.test(text);
 }
 
 /** Changes if the user sets or overrides the user data. */

@@ -1,6 +1,5 @@
 import { Construct } from "constructs";
 import { ConfigurationError } from "../core/errors";
-import { mapTexts } from "../core/plain-object";
 import { TerraformResource } from "../core/terraform";
 import { registerUnique } from "../core/unique-keys";
 import { definitionsJson, ExpectedDefinition } from "../in-place-update/adoption";
@@ -20,12 +19,10 @@ import { RemoteTarget } from "../remote/management-host";
 import { RemoteScript } from "../remote/remote-script";
 import { RemoteStep } from "../remote/remote-step";
 import { changeDigest } from "../terraform/change-digest";
-import { shareCommonLines, shareParts } from "../terraform/shared-texts";
 import { vendorKeysOf } from "./defaults/machine-defaults";
 import { addDescription } from "./description-local";
 import type { ExistingHost, ExistingHostsProps } from "./existing-hosts";
-import { MAX_SMALL_POOL } from "./large-pools";
-import { IP_LENGTH, MachineBuilder, triggerTemplates } from "./machine-builder";
+import { IP_LENGTH, MachineBuilder } from "./machine-builder";
 import { Machine } from "./machine-set-props";
 import { BatchMember, Rollout } from "./updates/rollout";
 import { VolumeRequest } from "./volumes/data-volumes";
@@ -61,16 +58,12 @@ export class ExistingHostMachine extends Construct implements Machine {
 
   private readonly descriptionTrigger: Record<string, string>;
 
-  /** Terraform parses the texts of each step about ten times in a plan, so many hosts store their common lines once. */
-  private readonly isOneOfMany: boolean;
-
   public constructor(scope: Construct, { hostname, address, fqdn }: ExistingHost, network: NetworkContext, props: HostProps) {
     super(scope, hostname);
     const { path } = this.node;
     const { operatingSystem, memory, access, outbound } = props;
     const isAdopted = props.adopted === true;
     this.architecture = props.architecture;
-    this.isOneOfMany = props.hosts.length > MAX_SMALL_POOL;
 
     registerHostname(this, network, hostname);
     // Different bastions can lead to different machines with the same address.
@@ -130,7 +123,7 @@ export class ExistingHostMachine extends Construct implements Machine {
       script: (options) => this.script(options),
       triggers: () => ({
         ...this.identity,
-        ...this.contents,
+        ...this.builder.triggers,
         ...this.descriptionTrigger,
         ...rollout.impactOn(this.builder.config),
       }),
@@ -155,23 +148,7 @@ export class ExistingHostMachine extends Construct implements Machine {
       ? definitionsJson(this.definitions.map((each) => each()))
       : undefined;
     const expected = { architecture: this.architecture, isInstance: false };
-    const script = this.builder.script({ ...options, expected, definitions });
-    return this.isOneOfMany ? { ...script, text: this.shortened(shareParts(this, script.text, script.shared ?? [])) } : script;
-  }
-
-  /** The triggers with the machine's files, packages, and services. */
-  private get contents(): Record<string, string> {
-    const { builder } = this;
-    if (!this.isOneOfMany) {
-      return builder.triggers;
-    }
-
-    const triggers = mapTexts<Record<string, string>>(rolloutTriggers(builder.config), (text) => this.shortened(text));
-    return triggerTemplates(triggers, (name) => builder.reference(name));
-  }
-
-  private shortened(text: string): string {
-    return shareCommonLines(this, text, [this.builder.config.hostname, this.fqdn]);
+    return this.builder.script({ ...options, expected, definitions });
   }
 
   private get identity(): Record<string, string> {

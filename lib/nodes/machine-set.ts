@@ -17,6 +17,7 @@ import { MachineAccess } from "../remote/machine-access";
 import { anyOf, ManagementHost, RemoteTarget } from "../remote/management-host";
 import { addDependency } from "../terraform/dependencies";
 import { checkStackOf } from "../terraform/stack-checks";
+import { SharedTexts } from "../terraform/texts/shared-texts";
 import type { BatchPause } from "./auto-scaling/replacement-step";
 import { AwsMachines } from "./aws/aws-machines";
 import { neededPermissions, Permission, permissionText, reportPermissions } from "./aws/permissions";
@@ -89,6 +90,7 @@ export class MachineSet {
     }
 
     checkStackOf(nodes);
+    SharedTexts.of(nodes).addNodes(nodes);
     if (this.aws !== undefined) {
       protectNames(this.aws.network, machines[0].resource, this.aws.tags);
     }

@@ -2,7 +2,7 @@ import { Construct } from "constructs";
 import { poolHostname } from "../contracts/manifests/nodes";
 import { NetworkInterface } from "../core/aws";
 import { ConfigurationError } from "../core/errors";
-import { Lazy, ref, TerraformIterator, TerraformResource, Token } from "../core/terraform";
+import { Lazy, ref, TerraformIterator, Token } from "../core/terraform";
 import { OperatingSystem } from "../machine/operating-system";
 import { IClusterNetwork } from "../network/cluster-network";
 import { checkPrefix, hostnamePrefixOf } from "../network/host-names";
@@ -24,11 +24,12 @@ import { NodeRole } from "./aws/node-role";
 import { checkInstanceType } from "./aws/plan-checks";
 import { PolicyStatement } from "./aws/policy-statement";
 import { withDefaults } from "./defaults/machine-defaults";
-import { MAX_SMALL_POOL, referThroughLocals } from "./large-pools";
+import { LargePools, MAX_SMALL_POOL } from "./large-pools";
 import { MachineOptions } from "./machine-options";
 import { MachineSet } from "./machine-set";
 import { INodes } from "./nodes";
 import { warnAboutParallelism } from "./updates/parallelism";
+import { recordContents } from "./updates/pool-contents";
 import { BATCH_SIZE, Rollout } from "./updates/rollout";
 
 /** Properties of a pool of identical machines. */
@@ -123,7 +124,7 @@ export class NodePool extends Construct implements INodes {
     const each = TerraformIterator.fromResources(networkInterface);
     const isLargePool = size > MAX_SMALL_POOL;
     if (isLargePool) {
-      referThroughLocals(this, each);
+      LargePools.of(this).add(this, each);
     }
     const privateIp = eachItem("value.private_ip");
     aws.setMachines([
@@ -191,10 +192,12 @@ export class NodePool extends Construct implements INodes {
     const firstName = JSON.stringify(poolHostname(prefix, 1));
     const firstMachine = TerraformIterator.fromMap(Token.asAnyMap(ref(`{${firstName} = ${interfaces.fqn}[${firstName}]}`)));
     const rollout = new Rollout(access, [resources.addBootStep({ access, target, instanceId, forEach: firstMachine })]);
-    const configuration = this.recordContents(resources.descriptionTrigger, () => ({
-      ...rollout.impactOn(builder.config, `${prefix}-*`),
-      machine: { ...builder.triggersWith((name) => `<${name}>`), ...resources.sizeTriggers },
-    }));
+    const configuration = recordContents(this, {
+      builder,
+      descriptionTrigger: resources.descriptionTrigger,
+      machine: () => ({ ...builder.triggersWith((name) => `<${name}>`), ...resources.sizeTriggers }),
+      impact: () => rollout.impactOn(builder.config, `${prefix}-*`),
+    });
     for (let first = 1; first <= size; first += batchSize) {
       const name = `format("${prefix}-%04d", i)`;
       const numbers = `for i in ${range(first, Math.min(first + batchSize, size + 1))}`;
@@ -210,21 +213,6 @@ export class NodePool extends Construct implements INodes {
       });
     }
     return rollout;
-  }
-
-  /** Shows the differences of the machines' contents in plans, records their description, and returns a reference to their digest. */
-  private recordContents(
-    descriptionTrigger: Record<string, string>,
-    produce: () => { readonly machine: Record<string, string> },
-  ): string {
-    // cdktf's own class for terraform_data runs `terraform version` for each one, and does not synthesize without Terraform.
-    const record = (id: string) => new TerraformResource(this, id, { terraformResourceType: "terraform_data" });
-    const [contents, configuration] = [record("contents"), record("configuration")];
-    // After any change of an `input`, a plan prints all of it as the old `output`.
-    contents.addOverride("triggers_replace", Lazy.anyValue({ produce }));
-    configuration.addOverride("input", `\${sha256(jsonencode(${contents.fqn}.triggers_replace.machine))}`);
-    configuration.addOverride("triggers_replace", descriptionTrigger);
-    return configuration.getStringAttribute("input");
   }
 }
 

@@ -1,7 +1,7 @@
 import { IConstruct } from "constructs";
 import { program } from "../bundler/program";
 import { ref, Token } from "../core/terraform";
-import { sharedText } from "../terraform/shared-texts";
+import { sharedText } from "../terraform/texts/shared-texts";
 import { lazyTemplate } from "../terraform/template";
 import { escapeTemplate } from "../terraform/template-text";
 import { LOCAL_PROGRAM } from "./local-step";

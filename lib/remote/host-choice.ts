@@ -2,7 +2,7 @@ import { IConstruct } from "constructs";
 import { program } from "../bundler/program";
 import { SSH_PORT } from "../contracts/manifests/access";
 import { SSHProvisionerConnection } from "../core/terraform";
-import { sharedText } from "../terraform/shared-texts";
+import { sharedText } from "../terraform/texts/shared-texts";
 import { expression, lazyTemplate, quotedTemplate } from "../terraform/template";
 import { escapeTemplate, isTemplate } from "../terraform/template-text";
 import { knownHosts } from "./host-keys";

@@ -2,7 +2,7 @@ import { IConstruct } from "constructs";
 import { program } from "../bundler/program";
 import { AwsCredentials } from "../contracts/manifests/access";
 import { MAX_COMMAND_SECONDS, RUN_COMMAND } from "../contracts/programs/run-command";
-import { sharedText, shareParts } from "../terraform/shared-texts";
+import { sharedText, shareParts } from "../terraform/texts/shared-texts";
 import { lazyTemplate, scriptTemplate } from "../terraform/template";
 import { escapeTemplate } from "../terraform/template-text";
 import { CHOOSE_HOST, probeVariables } from "./host-choice";

@@ -2,7 +2,7 @@ import { IConstruct } from "constructs";
 import { AwsCredentials } from "../contracts/manifests/access";
 import { MAX_COMMAND_SECONDS, RUN_COMMAND } from "../contracts/programs/run-command";
 import { LocalExecProvisioner, Op, RemoteExecProvisioner, Token } from "../core/terraform";
-import { sharedText, shareParts } from "../terraform/shared-texts";
+import { sharedText, shareParts } from "../terraform/texts/shared-texts";
 import { lazyTemplate, lazyValue, quotedTemplate, scriptTemplate, resolveTemplate } from "../terraform/template";
 import { escapeTemplate, isTemplate } from "../terraform/template-text";
 import { consentReader, withConsent } from "./consent";

@@ -7,6 +7,7 @@ import { repeatForNewMachines } from "../terraform/repeated-steps";
 import { checkStackOf } from "../terraform/stack-checks";
 import { StackProviders } from "../terraform/stack-providers";
 import { lazyValue } from "../terraform/template";
+import { SharedTexts } from "../terraform/texts/shared-texts";
 import { awsCredentials, warnAboutOtherCredentials } from "./aws-credentials";
 import { provisioners, RemoteExecProps } from "./provisioner";
 import { RemoteScript } from "./remote-script";
@@ -46,7 +47,10 @@ export class RemoteStep extends Construct {
       provisioners: provisioners({ ...props, script, credentials: () => awsCredentials(this, access, instance) }, this),
     });
     addDependency(this.resource, props.dependsOn ?? []);
+    SharedTexts.of(this).addArguments(this.resource, "provisioner");
     if (props.deploysValues !== true) {
+      // The user's values stay in their own block, where people look for them.
+      SharedTexts.of(this).addArguments(this.resource, "triggers");
       repeatForNewMachines(this.resource);
     }
   }

@@ -1,5 +1,6 @@
+import { quoteLiteral } from "../contracts/stack/template-syntax";
 import { TerraformResource } from "../core/terraform";
-import { escapeTemplate, quoteLiteral } from "./template-text";
+import { escapeTemplate } from "./template-text";
 
 /** Address of a resource, for `depends_on` and the command line. A token would add braces, which Terraform rejects there. */
 export function terraformAddress({ terraformResourceType, friendlyUniqueId }: TerraformResource): string {

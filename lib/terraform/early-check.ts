@@ -10,13 +10,14 @@ import {
   FAULT_STATUS,
 } from "../contracts/stack/early-check";
 import { RECORD_IDENTITY, RECORD_NAME } from "../contracts/stack/record-name";
+import { quoteLiteral } from "../contracts/stack/template-syntax";
 import { ConfigurationError } from "../core/errors";
 import { TerraformResource, TerraformStack } from "../core/terraform";
 import { networkOf } from "./aws-provider";
 import { terraformAddress } from "./dependencies";
 import { JsonPasses } from "./json-passes";
 import { StackSteps } from "./stack-steps";
-import { escapeTemplate, quoteLiteral } from "./template-text";
+import { escapeTemplate } from "./template-text";
 
 /** The types that AWS bills. A test compares this list with the command `cost`. */
 const BILLED =

@@ -9,6 +9,8 @@ const PASSES = [
   "record",
   // Rewrites the references to large pools, including those that the passes above have added: nodes/large-pools.ts.
   "large pools",
+  // Stores each long text once. It is last, so that the others see whole texts: terraform/texts/shared-texts.ts.
+  "shared texts",
 ] as const;
 
 type Name = (typeof PASSES)[number];

@@ -1,3 +1,4 @@
+import { quoteLiteral } from "../contracts/stack/template-syntax";
 import { IResolvable, IResolveContext, Token, Tokenization } from "../core/terraform";
 import { NUMBER_TOKEN, TOKEN, TOKEN_WORD } from "../core/tokens";
 
@@ -36,13 +37,6 @@ function templateOf(text: string, quote = (literal: string) => literal, brace = 
   return parts.join("");
 }
 
-/** Escapes text for a quoted string of Terraform, which lacks JSON's `\b` and `\f`. */
-export function quoteLiteral(text: string): string {
-  const escapes: Readonly<Record<string, string>> = { "\\b": "\\u0008", "\\f": "\\u000c" };
-  const quoted = JSON.stringify(text).slice(1, -1);
-  return /[\b\f]/.test(text) ? quoted.replace(/\\./g, (escape) => escapes[escape] ?? escape) : quoted;
-}
-
 /**
  * Makes the lazy values in text safe for expressions. cdktf would insert their text without quotes, so `2024-01-15` would be a subtraction.
  * References stay as they are.
@@ -53,8 +47,8 @@ export function protectLazyText(text: string): string {
     if (value === undefined || value instanceof LazyText || isExpression(value)) {
       return token;
     }
-    const safe = PROTECTED.get(value) ?? Token.asString(new LazyText(value));
-    PROTECTED.set(value, safe);
+    const safe = replacementCache.get(value) ?? Token.asString(new LazyText(value));
+    replacementCache.set(value, safe);
     return safe;
   });
 }
@@ -69,7 +63,7 @@ function valueOf(token: string): IResolvable | undefined {
 }
 
 /** The library compares tokens, so each lazy value has one replacement. */
-const PROTECTED = new WeakMap<IResolvable, string>();
+const replacementCache = new WeakMap<IResolvable, string>();
 
 /** cdktf does not export the base class of its references, operators, and calls. */
 function isExpression(value: IResolvable): boolean {
@@ -112,6 +106,3 @@ class LazyText implements IResolvable {
     return Token.asString(this);
   }
 }
-
-/** A reference to a text of `terraform/shared-texts.ts` in a synthesized stack. The group is the name of its local. */
-export const SHARED_TEXT = /\$\{local\.(mesos_text_[0-9a-f]{12})\}/g;

@@ -1,8 +1,10 @@
+import { PART_SEPARATOR, quoteLiteral, shortParts } from "../contracts/stack/template-syntax";
 import { Fn, IResolvable, IResolveContext, ref, Token } from "../core/terraform";
 import { NUMBER_TOKEN, TOKEN } from "../core/tokens";
 import { escapesOf } from "../machine/files/reference-escapes";
 import { fillPlaceholders } from "../machine/placeholders";
-import { escapeTemplate, protectLazyText, quoteLiteral } from "./template-text";
+import { escapeTemplate, protectLazyText } from "./template-text";
+import { MAX_PART_LENGTH } from "./texts/text-table";
 
 /** Escapes the values of Terraform references in JSON strings, because they can contain quotes and line breaks. */
 export function referencesInJson(json: string): string {
@@ -24,7 +26,7 @@ export function renderTemplate(text: string, references?: PlaceholderValues): st
 
 /** The same template for a script or a program. Nobody reads it in a stack, so it has parts that Terraform parses quickly. */
 export function scriptTemplate(text: string, references?: PlaceholderValues): string {
-  return joinParts(splitReferences(text, references, MAX_SCRIPT_LITERAL));
+  return joinParts(splitReferences(text, references, MAX_PART_LENGTH));
 }
 
 function joinParts(parts: readonly Part[]): string {
@@ -115,20 +117,18 @@ function splitReferences(text: string, references?: PlaceholderValues, maxLitera
     // A `$` directly before a reference would escape it, so it becomes a separate template.
     const dollars = index + 1 < pieces.length ? (/\$+$/.exec(piece)?.[0] ?? "") : "";
     const literal = escapeTemplate(piece.slice(0, piece.length - dollars.length));
-    const parts = literal.length <= maxLiteral ? [{ literal }] : shortParts(literal);
+    const parts = literal.length <= maxLiteral ? [{ literal }] : separated(literal);
     return [...parts, ...(dollars === "" ? [] : [{ reference: `\${"${dollars}"}` }])];
   });
 }
 
-/** Texts up to these lengths stay in one part. */
+/** Other texts up to this length stay in one part. */
 const MAX_LITERAL = 100_000;
-const MAX_SCRIPT_LITERAL = 10_000;
 
-const LINES_OF_PART = /(?:[^\n]*\n){1,100}|[^\n]+$/g;
-
-/** Terraform needs quadratic time to parse a text with many lines: 40 seconds for 1 MB. Empty expressions between the parts prevent this. */
-function shortParts(literal: string): Part[] {
-  return (literal.match(LINES_OF_PART) ?? []).flatMap((part) => [{ reference: '${""}' }, { literal: part }]).slice(1);
+function separated(text: string): Part[] {
+  return shortParts(text)
+    .flatMap((literal) => [{ reference: PART_SEPARATOR }, { literal }])
+    .slice(1);
 }
 
 /** A reference with its own braces. cdktf omits them between any `${` and `}` in a text, even if these are literal text. */

@@ -60,7 +60,7 @@ function isInternal(name: string, block: unknown): boolean {
   return (
     name === VERSION_OUTPUT ||
     isOfRecord(name) ||
-    /^(mesos_text_|cross-stack-output-)|_(pendingchanges|storedfiles|storedboot|launchsettings)_/.test(name) ||
+    /^cross-stack-output-|_(pendingchanges|storedfiles|storedboot|launchsettings)_/.test(name) ||
     Object.keys(Object(block)).some((key) => /^mesosConstructs(?!Mirror$)/.test(key))
   );
 }

@@ -84,10 +84,8 @@ export function entriesIn(stacks: SynthesizedStacks): StackEntry[] {
   return [...entries.sort((a, b) => naturalCompare(a.name, b.name)), ...blocks];
 }
 
-function argumentsOf({ args, expand }: SynthesizedResource, omitted: readonly string[]): object {
-  return mapTexts<object>(without(args, ["//", "depends_on", ...omitted]), (text) =>
-    parsedJson(withoutLibraryCode(expand(text))),
-  );
+function argumentsOf({ args }: SynthesizedResource, omitted: readonly string[]): object {
+  return mapTexts<object>(without(args, ["//", "depends_on", ...omitted]), (text) => parsedJson(withoutLibraryCode(text)));
 }
 
 /**

@@ -1,10 +1,10 @@
 import type { ManifestLocal, NodesManifest } from "../contracts/manifests/nodes";
 import { withoutPoolLocals } from "../contracts/stack/pool-locals";
+import { withoutTextLocals } from "../contracts/stack/text-locals";
 import { ConfigurationError } from "../core/errors";
 import { mapTexts } from "../core/plain-object";
 import { fillPlaceholders } from "../machine/placeholders";
 import type { DescribedMachine, DescriptionLocal } from "../nodes/description-local";
-import { SHARED_TEXT } from "../terraform/template-text";
 import { contentsInScript } from "./from-text/machine-script";
 import { contentsInUserData } from "./from-text/user-data";
 import { describedContents, MachineContents } from "./machine-contents";
@@ -25,8 +25,6 @@ export interface SynthesizedResource {
   readonly readable: (expression: string) => string;
   /** The text of a local value in the same stack, with labels in its references. */
   readonly local: (name: string) => string;
-  /** Replaces the references to shared texts in an argument with these texts. */
-  readonly expand: (argument: string) => string;
 }
 
 /** The manifest of some nodes, with its resources. */
@@ -164,11 +162,10 @@ export class SynthesizedStacks {
   private resourcesOf(stack: Stack): SynthesizedResource[] {
     const readable = (expression: string) => this.readable(stack, expression);
     const local = (name: string) => this.localText(stack, name);
-    const expand = (argument: string) => this.expand(stack, argument);
     return blocksOf(stack.json).map(([type, id, raw]) => {
       const label = stack.labels.get(`${type}.${id}`) as string;
       const args = mapTexts<Block>(raw, (text) => this.readableText(stack, text));
-      return { type, label, raw, readable, args, local, expand };
+      return { type, label, raw, readable, args, local };
     });
   }
 
@@ -177,11 +174,7 @@ export class SynthesizedStacks {
     // The first pass removes the escapes of a placeholder's template.
     const valueOf = (name: string) =>
       name in machine.placeholders ? readable(readable(machine.placeholders[name])) : `\${${name}}`;
-    return mapTexts(machine, (text) => fillPlaceholders(this.expand(stack, readable(text)), valueOf));
-  }
-
-  private expand(stack: Stack, text: string): string {
-    return text.replace(SHARED_TEXT, (_, name: string) => this.localText(stack, name));
+    return mapTexts(machine, (text) => fillPlaceholders(readable(text), valueOf));
   }
 
   private localText(stack: Stack, name: string): string {
@@ -236,7 +229,7 @@ function parseStack(text: string, oneOfMany: boolean): Stack {
     const address = `${type}.${id}`;
     return [address, label(name, metadata(block).path ?? address, oneOfMany)];
   });
-  return { name, json: withoutPoolLocals(json), labels: new Map(labels) };
+  return { name, json: withoutPoolLocals(withoutTextLocals(json)), labels: new Map(labels) };
 }
 
 export function parseJson(text: string): unknown {

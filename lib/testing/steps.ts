@@ -21,7 +21,7 @@ export function isStep({ raw }: SynthesizedResource): boolean {
 }
 
 /** Where a step runs, with which credentials, and what its program gets. Its triggers repeat the machines or the settings. */
-export function stepOptions({ raw, readable, expand }: SynthesizedResource): object {
+export function stepOptions({ raw, readable }: SynthesizedResource): object {
   const provisioners = (raw.provisioner as ReadonlyArray<Record<string, Provisioner>>).flatMap(Object.values) as Provisioner[];
   const options = Object.assign(
     without(raw, ["//", "depends_on", "provisioner", "triggers", "triggers_replace"]),
@@ -37,7 +37,7 @@ export function stepOptions({ raw, readable, expand }: SynthesizedResource): obj
     const parts = argumentParts("base64gzip", template) ?? templateParts(template);
     const text = joinParts(parts, (expression) => `\${${readable(expression)}}`);
     const asJson = joinParts(parts, (expression) => JSON.stringify(`\${${readable(expression)}}`).slice(1, -1));
-    return optionsIn(expand(text), expand(asJson));
+    return optionsIn(text, asJson);
   });
 }
 

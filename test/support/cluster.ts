@@ -3,8 +3,8 @@ import { App, TerraformStack, Testing } from "cdktf";
 import { ClusterNetwork, ClusterNetworkProps } from "../../lib";
 import { EARLY_CHECK_ADDRESS, EARLY_CHECK_NAME } from "../../lib/contracts/stack/early-check";
 import { isOfRecord } from "../../lib/contracts/stack/record-name";
+import { withoutTextLocals } from "../../lib/contracts/stack/text-locals";
 import { WarningId } from "../../lib/core/warning-ids";
-import { quoteLiteral, SHARED_TEXT } from "../../lib/terraform/template-text";
 
 /** A stack with a provider, ready for constructs. */
 export function newStack(id = "test", app: App = Testing.app()): TerraformStack {
@@ -74,14 +74,21 @@ export class Synthesized {
     return new Synthesized(JSON.parse(JSON.stringify(stack.toTerraform())));
   }
 
+  private resolved?: Synthesized["json"];
+
   private constructor(public readonly json: Record<string, Record<string, Record<string, Resource>>>) {}
+
+  /** The JSON with each stored text in the places that use it. */
+  public get withTexts(): Synthesized["json"] {
+    return (this.resolved ??= withoutTextLocals(this.json));
+  }
 
   /**
    * The resources of a type, keyed by construct path below the stack. In steps, references to locals are replaced by their
    * values. It omits the early check and the record, which every stack has, and which have their own tests.
    */
   public resources(type: string): Record<string, Record<string, unknown>> {
-    const { [EARLY_CHECK_NAME]: _check, ...blocks } = this.json.resource?.[type] ?? {};
+    const { [EARLY_CHECK_NAME]: _check, ...blocks } = this.withTexts.resource?.[type] ?? {};
     const entries = Object.entries(blocks)
       .flatMap(([name, block]) => (isOfRecord(name) ? [] : withoutEarlyCheck(block)))
       .map(({ "//": meta, ...rest }) => [
@@ -105,18 +112,10 @@ export class Synthesized {
   }
 
   private withLocals(step: Record<string, unknown>): Record<string, unknown> {
-    const locals = this.json.locals as Record<string, unknown>;
+    const locals = this.withTexts.locals as Record<string, unknown>;
     // A step with many settings keeps them in a local, which a second local converts to a map.
     const local = (expression: unknown) => locals[/local\.([\w-]+)/.exec(String(expression))?.[1] ?? ""];
     const hasMany = /^\$\{local\.[\w-]+_map_\w+\}$/.test(JSON.stringify(step.for_each ?? "").slice(1, -1));
-    const whole = hasMany ? { ...step, for_each: local(local(step.for_each)) } : step;
-    return JSON.parse(JSON.stringify(whole), (key, value: unknown) => {
-      if (typeof value !== "string") {
-        return value;
-      }
-      const quote = key === "SCRIPT" || key === "environment" ? quoteLiteral : String;
-      const inOnePart = (template: string) => template.replaceAll('${""}', "");
-      return inOnePart(value).replace(SHARED_TEXT, (_, name: string) => quote(inOnePart(locals[name] as string)));
-    }) as Record<string, unknown>;
+    return hasMany ? { ...step, for_each: local(local(step.for_each)) } : step;
   }
 }

@@ -1,4 +1,3 @@
-import { isDeepStrictEqual } from "node:util";
 import { crowdedZones } from "../../../lib/contracts/voters/crowded-zones";
 import { toleratedFailures } from "../../../lib/contracts/voters/stages";
 import { Cluster, DeployedStack, Nodes } from "../../cluster/cluster";
@@ -8,6 +7,7 @@ import { isRecord } from "../../cluster/stage-records";
 import { Terraform } from "../../cluster/terraform";
 import { Failure } from "../../failure";
 import { manifestsOf } from "../../stacks/manifests";
+import { haveSameResources } from "../../stacks/same-resources";
 import { Stack } from "../../stacks/stacks";
 import { shortList } from "../../terminal/formats";
 import { stackNameOf } from "../../voters/app";
@@ -22,7 +22,7 @@ export async function affectedStacks(
 ): Promise<string[]> {
   const names = new Set(changes.flatMap(({ stack, begunIn = [] }) => [stack, ...begunIn]));
   for (const [index, stack] of current.entries()) {
-    const differs = !names.has(stackNameOf(stack)) && !isDeepStrictEqual(stack.json.resource, goal[index]?.json.resource);
+    const differs = !names.has(stackNameOf(stack)) && !haveSameResources(stack, goal[index]);
     if (differs && (await new Terraform(String(stack.directory)).state()).size > 0) {
       names.add(stackNameOf(stack));
     }

@@ -1,6 +1,6 @@
 import { mapTexts } from "../../core/plain-object";
 import { withoutZoneAsTrigger, withZoneAsTrigger } from "./interface-trigger";
-import { isTextLocal, mapExpressions, withoutTextLocals, withTextLocals } from "./text-locals";
+import { mapExpressions } from "./template-syntax";
 
 type Block = Readonly<Record<string, unknown>>;
 
@@ -22,8 +22,6 @@ const REDUCED = /^\$\{\{for key, value in \((.*)\) : key => \{[^{}]*\}\}\}$/s;
 /** The local with the `keys` and the `values` of that one. Two locals would give each instance one more edge. */
 const SPLIT = "mesos_split_";
 const OWN_VALUE = /\blocal\.mesos_split_[\w-]+\.values\[each\.key\]/g;
-
-const LONG_ARGUMENTS = ["user_data", "user_data_base64", "provisioner"];
 
 const ADDRESS = /(?<![\w.-])\w+\.[\w-]+/g;
 const INDEXED_ADDRESS = /(?<![\w.-])\w+\.[\w-]+(?=\[each\.key\])/g;
@@ -73,7 +71,7 @@ export function withPoolLocals<Json extends StackBlocks>(json: Json, addresses: 
       locals[localName(EACH, address)] = reduced(forEach.replace(ADDRESS, throughLocal), block);
       result.for_each = `\${local.${localName(EACH, address)}}`;
     }
-    return forEach === undefined ? result : overKeys(withShortTexts(result, locals), address, locals);
+    return forEach === undefined ? result : overKeys(result, address, locals);
   });
   return { ...json, resource, locals };
 }
@@ -81,7 +79,7 @@ export function withPoolLocals<Json extends StackBlocks>(json: Json, addresses: 
 /** Reverts `withPoolLocals()`, for readers that follow the references between resources. */
 export function withoutPoolLocals<Json extends StackBlocks>(json: Json): Json {
   const all = Object.entries(json.locals ?? {});
-  const others = all.filter(([name]) => ![ALL, EACH, SPLIT].some((prefix) => name.startsWith(prefix)) && !isTextLocal(name));
+  const others = all.filter(([name]) => ![ALL, EACH, SPLIT].some((prefix) => name.startsWith(prefix)));
   if (others.length === all.length) {
     return json;
   }
@@ -89,7 +87,7 @@ export function withoutPoolLocals<Json extends StackBlocks>(json: Json): Json {
     text
       .replace(EACH_REFERENCE, (_, name: string) => String(json.locals?.[EACH + name]).replace(REDUCED, "${$1}"))
       .replace(OWN_VALUE, "each.value");
-  const reverted = (text: string) => withDirectReferences(original(withoutTextLocals(text, json.locals ?? {})));
+  const reverted = (text: string) => withDirectReferences(original(text));
   const resource = mapBlocks(json, (block) => withoutZoneAsTrigger(mapTexts<Block>(block, reverted)));
   return { ...json, resource, locals: Object.fromEntries(others) };
 }
@@ -97,14 +95,6 @@ export function withoutPoolLocals<Json extends StackBlocks>(json: Json): Json {
 /** Replaces each local that has all instances of a block with the address of that block. */
 export function withDirectReferences(text: string): string {
   return text.replace(ALL_REFERENCE, "$1.$2");
-}
-
-/** Moves the constant parts of a block's user data and scripts into locals. */
-function withShortTexts(block: Block, locals: Record<string, unknown>): Block {
-  // Destroy provisioners cannot read locals.
-  const canMove = (name: string) => block[name] !== undefined && !JSON.stringify(block[name]).includes('"when":');
-  const shortened = (name: string) => [name, mapTexts(block[name], (text) => withTextLocals(text, locals))];
-  return { ...block, ...Object.fromEntries(LONG_ARGUMENTS.filter(canMove).map(shortened)) };
 }
 
 /** Terraform copies the whole value of `for_each` for every instance. A map of constants is the cheapest to copy. */

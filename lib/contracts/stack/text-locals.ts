@@ -1,107 +1,84 @@
-import { createHash } from "node:crypto";
+// How a stack stores its long texts. `terraform/texts` writes this format, and every reader resolves it here.
+import { mapTexts } from "../../core/plain-object";
+import { constantsOf, inOnePart, quoteLiteral } from "./template-syntax";
 
-/** The locals with text from the top level of a template, and from a quoted string, which has different escapes. */
-const BARE = "mesos_bare_";
-const QUOTED = "mesos_quoted_";
-const REFERENCE = /\$\{local\.(mesos_(?:bare|quoted)_[0-9a-f]{12})\}/g;
+/** The local with programs, and with what similar scripts have in common, by name. Its texts can refer to passages. */
+export const TEXTS = "mesos_texts";
 
-/** A reference to a shorter text takes as long to parse as the text. */
-export const MIN_LOCAL_LENGTH = 100;
+/** The local with the lines that different texts have in common, such as a file or a function. A local cannot refer to itself. */
+export const PASSAGES = "mesos_passages";
 
-/** What matters in each context of a template. Escapes and shared texts match as a whole, so that they stay in their text. */
-const IN_TEXT = /\$\$\{|%%\{|\$\{local\.mesos_text_\w+\}|[$%]\{/g;
-const IN_QUOTES = new RegExp(String.raw`\\.|"|${IN_TEXT.source}`, "g");
-const IN_EXPRESSION = /["{}~#]|<<|\/[/*]/g;
+/** The local in which Terraform indents passages, as a cloud-config has its files. Empty lines stay empty. */
+export const INDENTED = "mesos_indented";
+export const INDENT = "    ";
 
-/** Strip markers change the text beside them. Comments and heredocs can have unbalanced quotes and braces. */
-const UNSUPPORTED = ["~", "#", "//", "/*", "<<"];
+/** Until 0.4.0, each text had its own local. */
+const OLD_LOCAL = "mesos_(?:text|bare|quoted)_[0-9a-f]{12}";
 
-/** A range of a template that is the same for all instances of a block. */
-interface Constant {
-  readonly start: number;
-  readonly end: number;
-  readonly isQuoted: boolean;
-}
+const ANY_LOCAL = [TEXTS, PASSAGES, INDENTED, OLD_LOCAL].join("|");
+const LOCAL = new RegExp(`^(?:${ANY_LOCAL})$`);
+const REFERENCE = new RegExp(String.raw`\$\{\(?local\.(${ANY_LOCAL})(?:\)\.(\w+))?\}`, "g");
+
+type Locals = Readonly<Record<string, unknown>>;
 
 /**
- * Moves the long constant parts of a template into locals. Its value stays the same.
- *
- * Terraform parses a template in JSON whenever it needs the value or the references, which is several times for each instance.
- *
- * @param locals gets the parts
+ * The expression for a stored text. Without the parentheses, each name would be a different reference, and a plan would parse the whole
+ * local again for each. A local for each text would add hundreds of nodes to the graph, which Terraform searches for each instance.
  */
-export function withTextLocals(template: string, locals: Record<string, unknown>): string {
-  let result = "";
-  let copied = 0;
-  for (const { start, end, isQuoted } of constantsOf(template)) {
-    const text = template.slice(start, end);
-    if (text.length >= MIN_LOCAL_LENGTH) {
-      const name = (isQuoted ? QUOTED : BARE) + createHash("sha256").update(text).digest("hex").slice(0, 12);
-      locals[name] = isQuoted ? `\${"${text}"}` : text;
-      result += `${template.slice(copied, start)}\${local.${name}}`;
-      copied = end;
-    }
-  }
-  return result + template.slice(copied);
-}
-
-/** Reverts `withTextLocals()`. */
-export function withoutTextLocals(template: string, locals: Readonly<Record<string, unknown>>): string {
-  return template.replace(REFERENCE, (_, name: string) => {
-    const value = String(locals[name]);
-    return name.startsWith(QUOTED) ? value.slice('${"'.length, -'"}'.length) : value;
-  });
-}
-
-/** Converts the expressions of a template, but not its text or its quoted strings. A template with unsupported syntax stays as it is. */
-export function mapExpressions(template: string, convert: (code: string) => string): string {
-  let result = "";
-  let copied = 0;
-  for (const { start, end } of constantsOf(template)) {
-    result += convert(template.slice(copied, start)) + template.slice(start, end);
-    copied = end;
-  }
-  return result + template.slice(copied);
+export function textExpression(local: string, name: string): string {
+  return `(local.${local}).${name}`;
 }
 
 export function isTextLocal(name: string): boolean {
-  return name.startsWith(BARE) || name.startsWith(QUOTED);
+  return LOCAL.test(name);
 }
 
-/** Empty if the template is malformed, or has syntax that only a user's override can contain. */
-function constantsOf(template: string): Constant[] {
-  const constants: Constant[] = [];
-  const contexts = [IN_TEXT];
-  let start = 0;
-  let position = 0;
+/** The value of the local `INDENTED`. */
+export function indentedPassages(names: readonly string[]): string {
+  return `\${{for name in ${JSON.stringify(names)} : name => replace(local.${PASSAGES}[name], "/(?m)^./", "${INDENT}$0")}}`;
+}
 
-  for (;;) {
-    const context = contexts[contexts.length - 1];
-    context.lastIndex = position;
-    const match = context.exec(template);
-    if (match === null) {
-      return context === IN_TEXT ? [...constants, { start, end: template.length, isQuoted: false }] : [];
-    }
+/** Returns a function that puts the stored texts back into a template of the stack. */
+export function textResolver(locals: Locals = {}): (template: string) => string {
+  const textCache = new Map<string, string>();
 
-    const [token] = match;
-    position = context.lastIndex;
-    if (UNSUPPORTED.includes(token)) {
-      return [];
+  function textOf(local: string, name: string | undefined): string {
+    if (local === INDENTED) {
+      return textOf(PASSAGES, name).replace(/[^\n]+/g, `${INDENT}$&`);
     }
-    if (!["${", "%{", "{", "}", '"'].includes(token)) {
-      continue;
+    const stored = name === undefined ? locals[local] : (locals[local] as Locals | undefined)?.[name];
+    if (typeof stored !== "string") {
+      throw new Error(`the stack lacks a text of local.${local}; synthesize it again, and do not override that local`);
     }
-
-    const isQuoted = context === IN_QUOTES;
-    if (context !== IN_EXPRESSION) {
-      constants.push({ start, end: match.index, isQuoted });
-    }
-    start = position;
-
-    if (token === (isQuoted ? '"' : "}")) {
-      contexts.pop();
-    } else {
-      contexts.push(token === '"' ? IN_QUOTES : IN_EXPRESSION);
-    }
+    return resolve(local.startsWith("mesos_quoted_") ? JSON.parse(stored.slice("${".length, -"}".length)) : stored);
   }
+
+  function resolve(whole: string): string {
+    const template = inOnePart(whole);
+    if (!template.includes("local.mesos_")) {
+      return template;
+    }
+
+    const constantsByEnd = new Map(constantsOf(template).map((constant) => [constant.end, constant]));
+    return template.replace(REFERENCE, (reference, local: string, name: string | undefined, position: number) => {
+      // A user's text can look like a reference. It is then escaped, and lies inside a constant.
+      const before = constantsByEnd.get(position);
+      if (before === undefined) {
+        return reference;
+      }
+      const key = `${before.isQuoted} ${reference}`;
+      const text = textCache.get(key) ?? (before.isQuoted ? quoteLiteral(textOf(local, name)) : textOf(local, name));
+      textCache.set(key, text);
+      return text;
+    });
+  }
+
+  return resolve;
+}
+
+/** The same stack with each text in the places that use it. */
+export function withoutTextLocals<Json extends { readonly locals?: Locals }>(json: Json): Json {
+  const others = Object.entries(json.locals ?? {}).filter(([name]) => !isTextLocal(name));
+  const locals = others.length === 0 ? undefined : Object.fromEntries(others);
+  return mapTexts<Json>({ ...json, locals }, textResolver(json.locals));
 }

@@ -5,6 +5,7 @@ import { isBurstable } from "../../machine/instance-type";
 import { terraformAddress } from "../../terraform/dependencies";
 import { sentTags } from "../../terraform/tags";
 import { lazyTemplate, lazyValue } from "../../terraform/template";
+import { SharedTexts } from "../../terraform/texts/shared-texts";
 import { AwsMachines } from "../aws/aws-machines";
 import { instanceArguments } from "../aws/machine-spec";
 import { UserData } from "../aws/user-data";
@@ -56,6 +57,7 @@ export class MachineTemplate {
       tags: this.tags,
       hops: lazyValue(raisedHopLimit),
     });
+    SharedTexts.of(this.configuration).addArguments(this.configuration, "triggers_replace");
     this.configuration.addOverride("triggers_replace", {
       image: spec.image._identity,
       machine: Lazy.anyValue({ produce: () => builder.triggersWith((placeholder) => `<${placeholder}>`) }),

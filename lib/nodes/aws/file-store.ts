@@ -3,6 +3,7 @@ import { S3Object } from "../../core/aws";
 import { Fn, TerraformLocal, TerraformResource, Token } from "../../core/terraform";
 import { StoredObject } from "../../machine/files/stored-files";
 import { lazyTemplate, renderTemplate } from "../../terraform/template";
+import { SharedTexts } from "../../terraform/texts/shared-texts";
 import { privateBucket } from "./private-bucket";
 
 /** The private bucket of a group or a pool, for what does not fit into user data. */
@@ -34,11 +35,13 @@ export class FileStore extends Construct {
    */
   public add(name: string | undefined, produce: () => string): StoredObject {
     const scope = name === undefined ? this : new Construct(this, name);
-    const text = new TerraformLocal(
+    const local = new TerraformLocal(
       scope,
       "text",
       lazyTemplate(() => renderTemplate(produce())),
-    ).asString;
+    );
+    SharedTexts.of(this).addLocal(local, "boot");
+    const text = local.asString;
     const sha256 = Fn.sha256(text);
     // Every change gets a new key, even a return to earlier text. Terraform would otherwise delete the new object as the old one.
     const change = this.forTemplate ? addChange(scope, sha256).getStringAttribute("id") : undefined;

@@ -12,7 +12,7 @@ import { awsCredentials, warnAboutProvider } from "../../remote/aws-credentials"
 import { SettingValues, valueTriggers } from "../../remote/cluster-setting";
 import { awsCliVariables, LOCAL_PROGRAM } from "../../remote/local-step";
 import { addInstanceDependency, terraformAddress } from "../../terraform/dependencies";
-import { sharedText } from "../../terraform/shared-texts";
+import { sharedText } from "../../terraform/texts/shared-texts";
 import { checkStackOf } from "../../terraform/stack-checks";
 import { StackProviders } from "../../terraform/stack-providers";
 import { lazyTemplate, lazyValue, quotedTemplate, referencesInJson } from "../../terraform/template";

@@ -17,9 +17,9 @@ const PUT: Readonly<Record<string, (input: string) => { readonly content: string
 };
 
 /** Reads the script that sets up an existing host in a stack without descriptions. Newer scripts have a different form. */
-export function contentsInScript({ args, expand }: SynthesizedResource): MachineContents {
+export function contentsInScript({ args }: SynthesizedResource): MachineContents {
   const [{ "remote-exec": step }] = args.provisioner as ReadonlyArray<Record<string, { readonly inline: readonly string[] }>>;
-  return readMachineScript(expand(step.inline[0]), (args.triggers as { readonly fqdn: string }).fqdn);
+  return readMachineScript(step.inline[0], (args.triggers as { readonly fqdn: string }).fqdn);
 }
 
 export function readMachineScript(script: string, fqdn: string): MachineContents {

@@ -7,9 +7,9 @@ test("a preview gets shared and inline texts back unchanged without Terraform, e
   const template = renderTemplate(text);
   expect(template).toContain('${""}');
   const step = {
-    provisioner: [{ "remote-exec": { inline: [`${renderTemplate(CHECK_MODE)}\${local.mesos_text_1}${template}`] } }],
+    provisioner: [{ "remote-exec": { inline: [`${renderTemplate(CHECK_MODE)}\${(local.mesos_texts).long}${template}`] } }],
   };
-  const json = { locals: { mesos_text_1: template }, resource: { null_resource: { setup: step } } };
+  const json = { locals: { mesos_texts: { long: template } }, resource: { null_resource: { setup: step } } };
   const host = { resource: "null_resource.setup" } as never;
   const scriptOf = await checkScripts({ json } as never, {} as never, [host]);
   expect(scriptOf(host)).toBe(CHECK_MODE + text + text);

@@ -14,6 +14,7 @@ import {
   MarathonApplicationProps,
   RemovalPolicy,
 } from "../../../lib";
+import { isTextLocal } from "../../../lib/contracts/stack/text-locals";
 import { terraformProgram } from "../../../scripts/embedded-aws/terraform";
 import { terraformEnvironment } from "../../../scripts/embedded-aws/terraform-environment";
 import { FAKE_SYSTEMS_MANAGER } from "../../fakes/fake-systems-manager";
@@ -80,7 +81,7 @@ function withoutMachines({ resource = {}, data = {}, locals = {}, output = {}, t
     terraform: { backend: terraform.backend, required_providers: { null: { source: "hashicorp/null" } } },
     resource: kept,
     data: data.terraform_remote_state && { terraform_remote_state: data.terraform_remote_state },
-    locals: named(locals, (name) => /^mesos_text_|_(machine|inputs)_/.test(name)),
+    locals: named(locals, (name) => isTextLocal(name) || /_(machine|inputs)_/.test(name)),
     output: named(outputs, () => true),
   })
     .replace(/(?:data\.)?aws_(\w+)\.[\w-]+\.(?:id|private_ip)\b/g, (match, type: string) => {

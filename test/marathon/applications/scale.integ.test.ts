@@ -2,7 +2,6 @@ import { randomBytes } from "crypto";
 import { TerraformStack, Testing } from "cdktf";
 import { Construct } from "constructs";
 import { MachineAccess, MarathonApplication, MarathonGroup } from "../../../lib";
-import { SHARED_TEXT } from "../../../lib/terraform/template-text";
 import { FakeMarathon } from "../../fakes/marathon/fake-marathon";
 import { newStack, Synthesized } from "../../support/cluster";
 import { removalsOf, runScript, scriptParts } from "../../support/steps/run-step";
@@ -32,14 +31,14 @@ describe.each(Object.entries(ACCESS))("over %s", (_, access) => {
 
   test("no two steps have a copy of a program", () => {
     const { resource, locals } = Synthesized.of(cluster(access, 3).stack).json;
-    // Triggers contain the files of machines, and destroy provisioners cannot read locals.
+    // Triggers contain the user's definitions, and destroy provisioners cannot read locals.
     const text = JSON.stringify([locals, Object.values(resource.null_resource).map(({ provisioner }) => provisioner)]);
     const transport = access === ACCESS.SSH ? "cannot become root" : "--document-name AWS-RunShellScript";
     const copiesOf = (mark: string) => text.split(mark).length - 1;
     const marks = [transport, "compare_files()", "def deploy(", "taskKillGracePeriodSeconds"];
     expect(marks.map((mark) => [mark, copiesOf(mark)])).toEqual(marks.map((mark) => [mark, 1]));
     // The health check is part of two programs: one for the boot steps of all machines, and one for their updates.
-    expect(copiesOf("def four_letter_word(")).toBe(2);
+    expect(copiesOf("def four_letter_word(")).toBe(1);
   });
 
   test("each stack has the locals of its own steps", () => {
@@ -49,9 +48,9 @@ describe.each(Object.entries(ACCESS))("over %s", (_, access) => {
     other.addOverride("locals", { mine: 1 });
     for (const each of [other, stack]) {
       const text = Testing.synth(each);
-      const used = new Set([...text.matchAll(SHARED_TEXT)].map(([, name]) => name));
+      const used = new Set([...text.matchAll(/\(local\.mesos_texts\)\.(\w+)/g)].map(([, name]) => name));
       expect(used.size).toBeGreaterThan(2);
-      expect(new Set(Object.keys(JSON.parse(text).locals).filter((name) => name.startsWith("mesos_text_")))).toEqual(used);
+      expect(new Set(Object.keys(JSON.parse(text).locals.mesos_texts))).toEqual(used);
     }
   });
 });

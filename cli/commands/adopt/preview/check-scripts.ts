@@ -1,3 +1,4 @@
+import { textResolver } from "../../../../lib/contracts/stack/text-locals";
 import { cdkCommand } from "../../../../lib/core/command";
 import { CHECK_MODE } from "../../../../lib/in-place-update/preamble";
 import { DeployedStack } from "../../../cluster/cluster";
@@ -10,7 +11,6 @@ export const CHECK_SECONDS = 600;
 
 /** An escape, or an expression of Terraform. */
 const TEMPLATE = /\$\$\{|%%\{|\$\{((?:"(?:\\.|[^"\\])*"|[^"{}])*)\}/g;
-const SHARED_LOCAL = /^local\.(mesos_text_\w+)$/;
 
 interface CheckStep {
   readonly provisioner: ReadonlyArray<{ readonly "remote-exec": { readonly inline: readonly string[] } }>;
@@ -22,25 +22,18 @@ export async function checkScripts(
   { terraform }: DeployedStack,
   hosts: readonly ClusterMachine[],
 ): Promise<(host: ClusterMachine) => string> {
+  const withTexts = textResolver(json.locals);
   const templateOf = ({ resource }: ClusterMachine) => {
     const [type, name] = resource.split(".");
-    return (json.resource?.[type][name] as unknown as CheckStep).provisioner[0]["remote-exec"].inline[0];
+    return withTexts((json.resource?.[type][name] as unknown as CheckStep).provisioner[0]["remote-exec"].inline[0]);
   };
   const found = hosts.flatMap((host) => [...templateOf(host).matchAll(TEMPLATE)].flatMap(([, expression]) => expression ?? []));
-  const references = [...new Set(found)].filter((expression) => !SHARED_LOCAL.test(expression) && expression !== '""');
+  const references = [...new Set(found)];
   const values = references.length === 0 ? [] : await terraform.evaluate<unknown[]>(`[${references.join(", ")}]`);
   const render = (template: string): string =>
-    template.replace(TEMPLATE, (match, expression?: string) => {
-      if (expression === undefined) {
-        return match.slice(1);
-      }
-      // Synthesis splits long texts with this expression, also in locals.
-      if (expression === '""') {
-        return "";
-      }
-      const [, local] = SHARED_LOCAL.exec(expression) ?? [];
-      return local === undefined ? String(values[references.indexOf(expression)]) : render(json.locals?.[local] as string);
-    });
+    template.replace(TEMPLATE, (match, expression?: string) =>
+      expression === undefined ? match.slice(1) : String(values[references.indexOf(expression)]),
+    );
   return (host) => withoutWrapper(render(templateOf(host)));
 }
 

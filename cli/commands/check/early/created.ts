@@ -57,6 +57,6 @@ function hasOpaqueResources({ json }: Stack): boolean {
 function runsUsersCommand({ provisioner = [] }: Resource): boolean {
   const steps = ([provisioner].flat() as Resource[]).flatMap((each) => each["local-exec"] ?? []) as Resource[];
   return steps.some(
-    ({ command, when }) => when !== "destroy" && !/^eval "\$PROGRAM"|^\$\{local\.mesos_text_/.test(String(command)),
+    ({ command, when }) => when !== "destroy" && !/^eval "\$PROGRAM"|^\$\{\(?local\.mesos_text/.test(String(command)),
   );
 }

@@ -1,3 +1,4 @@
+import { isProgramChecksum, programChecksum } from "../../../../lib/contracts/stack/program-checksum";
 import { PlannedStack, Resource } from "./planned-stack";
 import { partOf, Value, Versions } from "./values";
 
@@ -88,7 +89,10 @@ export class Machines {
         (contents.triggers.before.get("machine").exists || contents.triggers.after.get("machine").exists)
       ) {
         this.pools.set(`${pathOf(digest.address)} ${digest.before.get("input").text}`, contents);
-        this.configurations.set(contents, { contents: partOf(contents.triggers, "machine"), impact: contents.triggers });
+        this.configurations.set(contents, {
+          contents: withChecksums(partOf(contents.triggers, "machine")),
+          impact: contents.triggers,
+        });
         stack.explain(digest, contents);
       }
     }
@@ -169,6 +173,15 @@ export class Machines {
       ? undefined
       : { contents: { before, after }, impact: { before, after } };
   }
+}
+
+/** Until 0.4.0, the state of a pool had whole programs. A program that only becomes a checksum has not changed. */
+function withChecksums({ before, after }: Versions): Versions {
+  const paths = before.keys.filter(
+    (path) => isProgramChecksum(after.get(path).text) && !isProgramChecksum(before.get(path).text),
+  );
+  const checksums = paths.map((path) => [path, programChecksum(before.get(path).text)]);
+  return { before: paths.length === 0 ? before : before.with(Object.fromEntries(checksums)), after };
 }
 
 const NO_CHANGE: Configuration = { contents: UNCHANGED, impact: UNCHANGED };

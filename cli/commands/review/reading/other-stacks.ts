@@ -1,3 +1,4 @@
+import { isTextLocal } from "../../../../lib/contracts/stack/text-locals";
 import { isPlainObject, mapTexts } from "../../../../lib/core/plain-object";
 import { ConfiguredResource, PlanJson, StateModule, StateResource } from "../../../cluster/plan";
 import { getOrCreate } from "../../../collections";
@@ -84,7 +85,7 @@ export class OtherStacks {
       return type === "module" ? module?.[name] === undefined : this.once(from.for_each, () => this.isLocal(from.for_each, {}));
     }
     if (type === "local") {
-      return this.once(locals?.[name], () => this.isLocal(locals?.[name], {}));
+      return isTextLocal(name) || this.once(locals?.[name], () => this.isLocal(locals?.[name], {}));
     }
     const block = (data === undefined ? resource : lookups)?.[type]?.[name];
     return (

@@ -78,6 +78,11 @@ export class Value {
     return new Value(raw, this.isSensitive, this.isUnknown, !this.isForeign);
   }
 
+  /** The same object with new values for some of its fields. Each field keeps its marks. */
+  public with(fields: Readonly<Record<string, unknown>>): Value {
+    return new Value({ ...(this.raw as object), ...fields }, this.sensitive, this.unknown, this.local);
+  }
+
   /** A value that is known after apply can differ, so it counts. */
   public differsFrom(before: Value): boolean {
     return this.hasUnknownPart || !isDeepStrictEqual(this.raw ?? null, before.raw ?? null);
