@@ -4,7 +4,7 @@
  *   npm run bench -- <name> ...    the named benchmarks
  *   npm run bench -- --once        one round of every benchmark, which shows that they work; it judges sizes but no times
  */
-const BENCHMARKS = ["import", "synth", "pool", "user-data", "status"];
+const BENCHMARKS = ["import", "synth", "stack", "pool", "user-data", "status"];
 
 /** These take minutes. `boot` and `update` need root. */
 const BY_NAME = ["applications", "boot", "plans", "update"];

@@ -1,12 +1,7 @@
-// The emulated AWS is written in TypeScript.
-require("tsx/cjs");
-const { execFileSync, spawnSync } = require("node:child_process");
-const { mkdtempSync, readFileSync, rmSync, writeFileSync } = require("node:fs");
-const { tmpdir } = require("node:os");
+const { spawnSync } = require("node:child_process");
+const { readFileSync } = require("node:fs");
 const { join } = require("node:path");
-const { EmbeddedAws } = require("../scripts/embedded-aws/embedded-aws");
-const { terraformEnvironment } = require("../scripts/embedded-aws/terraform-environment");
-const { timedProcess } = require("./measure");
+const { EmulatedStack } = require("./emulated-stack");
 const { planStack } = require("./plan-stacks");
 const { comparison } = require("./rows");
 const { synthesized } = require("./synthesized");
@@ -28,9 +23,6 @@ const CASES = {
 
 /** The number of agents in a run that only shows that the benchmark works. */
 const FEW = 2;
-
-/** With a local state, an apply writes the whole file again after each resource, which takes most of an hour for 300 hosts. */
-const STATE = { bucket: "state", key: "state", use_path_style: true };
 
 function poolOf(size) {
   return { stacks: ["pool", "loop"].map((kind) => [kind, size]), time: 1.3, memory: 1.5 };
@@ -67,43 +59,14 @@ async function plansBenchmark(once) {
 }
 
 /** Returns the processor time of a plan with its providers, and the peak memory of its largest process. Each plan has its own empty AWS. */
-async function measurePlan(kind, size, isDeployed) {
-  const { terraform, ...blocks } = synthesized(planStack(kind, size));
-  const json = { ...blocks, terraform: { ...terraform, backend: { s3: STATE } } };
-  const aws = await EmbeddedAws.start();
-  const cwd = mkdtempSync(join(tmpdir(), "mesos-constructs-"));
-  try {
-    const env = aws.environment(terraformEnvironment());
-    await createBucket(aws, STATE.bucket);
-    const run = (...args) => execFileSync(env.TERRAFORM_BINARY_NAME, args, { cwd, env, stdio: ["ignore", "ignore", "inherit"] });
-    const write = (replacer) => writeFileSync(join(cwd, "cdk.tf.json"), JSON.stringify(json, replacer));
-    // No machine exists that could run a provisioner.
-    write((key, value) => (key === "provisioner" ? undefined : value));
-    run("init");
+function measurePlan(kind, size, isDeployed) {
+  return EmulatedStack.with(synthesized(planStack(kind, size)), (stack) => {
     if (isDeployed) {
-      run("apply", "-auto-approve", "-parallelism=100");
+      stack.deploy();
     }
-    write();
-    const plan = [env.TERRAFORM_BINARY_NAME, "plan", "-no-color"];
-    const { output, time } = timedProcess(["env", "time", "--format=%M", "--output=kilobytes", ...plan], { cwd, env });
-    const summary = /^(Plan: .*|No changes\.)/m.exec(output)?.[0];
-    if ((summary === "No changes.") !== isDeployed) {
-      throw new Error(`the plan of ${size} agents as ${kind} has an unexpected result: ${summary}`);
-    }
-    return { time, memory: Number(readFileSync(join(cwd, "kilobytes"), "utf8")) / 1024 };
-  } finally {
-    await aws.stop();
-    rmSync(cwd, { recursive: true });
-  }
-}
-
-/** The emulated AWS identifies the account by the key, and checks no signature. */
-async function createBucket({ endpoint, accessKeyId }, name) {
-  const authorization = `AWS4-HMAC-SHA256 Credential=${accessKeyId}/20200101/us-east-1/s3/aws4_request`;
-  const { ok, status } = await fetch(`${endpoint}/${name}`, { method: "PUT", headers: { authorization } });
-  if (!ok) {
-    throw new Error(`the emulated AWS has answered ${status} to the creation of the bucket ${name}`);
-  }
+    const time = stack.plan(["env", "time", "--format=%M", "--output=kilobytes"]);
+    return { time, memory: Number(readFileSync(join(stack.cwd, "kilobytes"), "utf8")) / 1024 };
+  });
 }
 
 function missing() {
