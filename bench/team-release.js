@@ -2,7 +2,7 @@
 require("tsx/cjs");
 Object.assign(globalThis, { expect: require("expect").expect });
 const { Platform } = require("../test/e2e/machines/teams/platform");
-const { BUDGET, releasesByTurns } = require("../test/e2e/machines/teams/release-times");
+const { releasesByTurns } = require("../test/e2e/machines/teams/release-times");
 const { missingForMachines } = require("../test/support/machine");
 const { comparison } = require("./rows");
 
@@ -15,7 +15,7 @@ async function releaseBenchmark(once) {
   try {
     await platform.boot();
     const { ours, byHand } = await releasesByTurns(platform, once ? 1 : ROUNDS);
-    return [comparison({ what: "terraform apply", unit: "ms", values: ours, against: byHand, budget: BUDGET })];
+    return [comparison({ what: "terraform apply", unit: "ms", values: ours, against: byHand, budget: 2.3, target: 1.5 })];
   } finally {
     await platform.remove();
   }

@@ -2,9 +2,6 @@ import { shellQuote } from "../../../../lib/machine/files/formats";
 import { LAST_MASTER, Platform, withMarathon } from "./platform";
 import { SeparateStack, server, TeamProject } from "./team-project";
 
-/** How much longer a team's release may take than the same definition from one `null_resource`. */
-export const BUDGET = 1.5;
-
 /** Marathon adds these to a definition. */
 const STATUS_FIELD = /^(version|tasks|deployments$|lastTaskFailure$)/;
 
@@ -41,5 +38,6 @@ async function handWrittenStack(platform: Platform, release: string) {
     'while :; do open=$(marathon /v2/deployments); [ "$open" != "[]" ] || break; sleep 1; done',
   ].join("\n");
   const command = `ssh ubuntu@${LAST_MASTER} ${shellQuote(withMarathon(script))}`;
-  return { resource: { null_resource: { web: { triggers: { release }, provisioner: [{ "local-exec": { command } }] } } } };
+  const web = { triggers: { release }, provisioner: [{ "local-exec": { command } }] };
+  return { provider: { null: [{}] }, resource: { null_resource: { web } } };
 }
