@@ -4,7 +4,7 @@ import { Warning, WarningDetails, withId } from "../../core/warning-ids";
 import { isDedicated } from "../../mesos/agents/pool-selector";
 import { IMesosAgentPool, IMesosMasters, canHaveAttribute, lacksDocker } from "../../mesos/cluster";
 import { includesImage, parseRepository } from "../../mesos/containers/ecr-repositories";
-import { dockerRootWarning } from "../../mesos/security/docker-root";
+import { dockerPrivilegeWarning, dockerRootWarning } from "../../mesos/security/docker-root";
 import { INodes } from "../../nodes/nodes";
 import { shareRole } from "../../workloads/framework-secrets";
 import { gpuRequirements } from "../../workloads/gpu-offers";
@@ -95,11 +95,16 @@ export function sharedSecretsWarnings(jenkins: INodes, pools: readonly IMesosAge
     }));
 }
 
-/** Returns warnings about templates whose containers pass the firewall of a closed cluster. */
-export function firewallWarnings(templates: readonly AgentTemplate[], { _security }: IMesosMasters): WarningDetails[] {
-  return templates.flatMap(({ label, dockerImage, networking }) => {
-    const task = dockerImage === undefined ? undefined : { hasOwnNetwork: networking !== JenkinsAgentNetworking.HOST };
-    return dockerRootWarning(_security, `the template ${label}`, task, "remove `networking` to use a bridge") ?? [];
+/** Returns warnings about templates whose containers pass the firewall of a closed cluster, or can control their agent. */
+export function firewallWarnings(templates: readonly AgentTemplate[], masters: IMesosMasters): WarningDetails[] {
+  return templates.flatMap(({ label, dockerImage, networking, privileged, volumes }) => {
+    const subject = `the template ${label}`;
+    const hasOwnNetwork = networking !== JenkinsAgentNetworking.HOST;
+    const task = dockerImage === undefined ? undefined : { hasOwnNetwork, privileged, volumes };
+    return [
+      dockerRootWarning(masters._security, subject, task, "remove `networking` to use a bridge") ?? [],
+      dockerPrivilegeWarning(masters, subject, task) ?? [],
+    ].flat();
   });
 }
 
