@@ -26,9 +26,12 @@ import { stack } from "./main";
 // Each stack of the app gets its own snapshots.
 // After a change, read the difference, and accept it with: npm test -- --updateSnapshot
 for (const each of stack.node.root.node.findAll().filter(TerraformStack.isStack)) {
-  describe(each.node.id, () => {
-    const cluster = SynthesizedCluster.fromStack(each);
+  const cluster = clusterIn(each);
+  if (cluster === undefined) {
+    continue;
+  }
 
+  describe(each.node.id, () => {
     test("the cluster", () => {
       expect(cluster.compactText).toMatchSnapshot();
     });
@@ -37,6 +40,18 @@ for (const each of stack.node.root.node.findAll().filter(TerraformStack.isStack)
       expect(cluster.warnings).toMatchSnapshot();
     });
   });
+}
+
+/** Undefined for a further stack that has neither machines nor applications. */
+function clusterIn(each: TerraformStack): SynthesizedCluster | undefined {
+  try {
+    return SynthesizedCluster.fromStack(each);
+  } catch (error) {
+    if (each !== stack && String(error).includes("must define machines")) {
+      return undefined;
+    }
+    throw error;
+  }
 }
 `;
 

@@ -79,6 +79,16 @@ app.synth();`;
   expect(FILES[".gitignore"]).toContain("machines.out/\n");
 });
 
+test("the project's test skips a further stack without machines", () => {
+  const main = FILES["main.ts"].replace("app.synth();", 'new TerraformStack(app, "plain"); app.synth();');
+  const { folder, stacks } = runProject({ ...FILES, "main.ts": main });
+  const describe = jest.fn();
+
+  runIn(folder, FILES["main.test.ts"].replace('import { stack } from "./main";', ""), { stack: stacks[0], describe });
+
+  expect(describe.mock.calls.map(([name]) => name)).toEqual(["prod"]);
+});
+
 async function freePort(): Promise<number> {
   const server = createServer().listen(0, "127.0.0.1");
   await once(server, "listening");
