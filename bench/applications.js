@@ -7,7 +7,7 @@ const { EmbeddedAws } = require("../scripts/embedded-aws/embedded-aws");
 const { terraformEnvironment } = require("../scripts/embedded-aws/terraform-environment");
 const { byTurns, inFreshProcess, median } = require("./measure");
 const { planner } = require("./planner");
-const { comparison } = require("./rows");
+const { comparison, limit } = require("./rows");
 
 const CHILD = join(__dirname, "applications-child.js");
 const BUDGETS = {
@@ -47,19 +47,24 @@ async function applicationsBenchmark(once) {
         budget: BUDGETS.growth,
       }),
       {
-        ...limit(`memory of synthesis, ${many} applications`, median(few.map((run) => run.megabytes)), "MB", BUDGETS.megabytes),
+        ...limit({
+          what: `memory of synthesis, ${many} applications`,
+          unit: "MB",
+          value: median(few.map((run) => run.megabytes)),
+          budget: BUDGETS.megabytes,
+        }),
         isTime: true,
       },
     ];
     for (const [cluster, where] of Object.entries(CLUSTERS)) {
       const [one, ours] = [1, count].map((number) => synth(cluster, "library", number));
       rows.push(
-        limit(
-          `cdk.tf.json for each application, ${where}`,
-          (ours.bytes - one.bytes) / (count - 1),
-          "bytes",
-          BUDGETS.bytes[cluster],
-        ),
+        limit({
+          what: `cdk.tf.json for each application, ${where}`,
+          unit: "bytes",
+          value: (ours.bytes - one.bytes) / (count - 1),
+          budget: BUDGETS.bytes[cluster],
+        }),
       );
       if (aws !== undefined || cluster === "hosts") {
         const env = aws?.environment(terraformEnvironment()) ?? terraformEnvironment();
@@ -78,10 +83,6 @@ async function applicationsBenchmark(once) {
     await aws?.stop();
     rmSync(work, { recursive: true });
   }
-}
-
-function limit(what, value, unit, budget) {
-  return { cells: [what, `${value.toFixed(0)} ${unit}`, "", "", `at most ${budget}`], met: value <= budget };
 }
 
 module.exports = { title: "synthesize and plan a cluster with many applications, in processor time", run: applicationsBenchmark };

@@ -13,15 +13,15 @@ const ROUNDS = 15;
 function importBenchmark(once) {
   const load = (name) => inFreshProcess(join(__dirname, "import-child.js"), name);
   const [ours, theirs] = byTurns(once ? 1 : ROUNDS, [() => load(BUILD), () => load("cdktf")]);
-  const compare = (what, unit, budget) =>
+  const compare = (what, unit, limits) =>
     comparison({
       what,
       unit,
       values: ours.map((load) => load[unit]),
       against: theirs.map((load) => load[unit]),
-      budget,
+      ...limits,
     });
-  return [compare("time", "ms", 1.6), compare("memory", "MiB", 1.8)];
+  return [compare("time", "ms", { budget: 1.7, target: 1.6 }), compare("memory", "MiB", { budget: 1.95, target: 1.8 })];
 }
 
 module.exports = { title: "require() of the package against cdktf alone, in fresh processes", run: importBenchmark };

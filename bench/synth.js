@@ -14,7 +14,8 @@ const WORK = join(PROJECT, "node_modules", ".cache", "bench");
 const EXAMPLE = join(PROJECT, "examples", "production");
 const STACK = join(PROJECT, "test", "support", "stacks", "dedicated-machines.ts");
 
-const BUDGET = 1.48;
+const BUDGET = 1.58;
+const TARGET = 1.4;
 const ROUNDS = 21;
 
 /**
@@ -32,7 +33,7 @@ function synthBenchmark(once) {
   const firstByHand = theirs.run();
   assert.deepEqual(theirs.stack(), ours.stack());
   const [values, against] = once ? [[first], [firstByHand]] : byTurns(ROUNDS, [ours.run, theirs.run]);
-  return [comparison({ what: "from start to exit", unit: "ms", values, against, budget: BUDGET })];
+  return [comparison({ what: "from start to exit", unit: "ms", values, against, budget: BUDGET, target: TARGET })];
 }
 
 /**

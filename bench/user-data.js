@@ -1,3 +1,5 @@
+// The reader of stored texts is written in TypeScript.
+require("tsx/cjs");
 const { readFileSync } = require("node:fs");
 const { join } = require("node:path");
 const { gzipSync } = require("node:zlib");
@@ -18,6 +20,7 @@ const {
   Secret,
   ZooKeeperEnsemble,
 } = require("../build");
+const { withoutTextLocals } = require("../lib/contracts/stack/text-locals");
 const { synthesized } = require("./synthesized");
 
 /** EC2's limit in bytes. */
@@ -55,7 +58,7 @@ const READABLE = ["ZooKeeper"];
 /** User data of each kind of machine, by operating system. */
 function userDataBenchmark() {
   return SYSTEMS.flatMap((system) => {
-    const instances = Object.entries(synthesized(machinesOf(system)).resource.aws_instance);
+    const instances = Object.entries(withoutTextLocals(synthesized(machinesOf(system))).resource.aws_instance);
     return Object.entries(KINDS).map(([id, kind]) => {
       const [, { user_data: text, user_data_base64: compressed }] = instances.find(([name]) => name.startsWith(`${id}_`));
       const readable = compressed === undefined;
