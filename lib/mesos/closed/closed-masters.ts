@@ -64,7 +64,7 @@ export function secureEnsembleAndMachines(masters: IMesosMasters, nodes: INodes,
   }
 
   Annotations.of(masters).addInfo(
-    `machines need secrets under ${parameters}; after you add machines or components, run \`${COMMAND} create-secrets\` between synth and deploy`,
+    `machines need secrets under ${parameters}; the deploy script from init creates them, and otherwise you must run \`${COMMAND} create-secrets\` between synth and deploy`,
   );
   checkLater(masters, () => ({
     errors: closed.unknownFrameworks.map((name) => ({
