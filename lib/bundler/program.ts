@@ -10,6 +10,7 @@ export const PROGRAMS = join(__dirname.replace(/[\\/](lib|build)([\\/](bundler|c
 /** The comment at the top of a program describes it for readers. Machines do not need it. */
 const DESCRIPTION = /^(#.*\n)+\n/;
 
+/** The reverse of reading the programs. It depends only on their files, and never on a user's app. */
 const nameCache = new Map<string, string>();
 
 /**

@@ -1,6 +1,6 @@
 import { Construct } from "constructs";
 import { warn } from "../core/warnings";
-import { isHttpCheck } from "../marathon/applications/workload";
+import { isHttpCheck } from "../settings/http-check";
 import type { ClusterApplicationOptions } from "./cluster-application";
 
 export function defaultInstances(options: ClusterApplicationOptions): number {

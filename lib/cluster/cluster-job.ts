@@ -5,7 +5,7 @@ import {
   MetronomeJobSettings,
   MetronomeNetwork,
 } from "../metronome";
-import { checkImageTag } from "../workloads/image-tags";
+import { checkImageTag } from "../settings/image-tags";
 import { checkAtMostOne, checkPullHasImage } from "./cluster-checks";
 import { isLatest, TASK_RESOURCES } from "./task-defaults";
 

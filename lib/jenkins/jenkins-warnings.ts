@@ -3,9 +3,9 @@ import { warn, warnAll } from "../core/warnings";
 import { IMesosAgentPool } from "../mesos/cluster";
 import { blockedPorts } from "../network/blocked-ports";
 import { warnAboutDiscontinuedRepository } from "../packages/package-repository";
+import { imageTagWarning } from "../settings/image-tags";
 import { javaOptsWarnings } from "../settings/overridden-options";
 import { refusedUser } from "../workloads/placement-checks";
-import { imageTagWarning } from "../workloads/image-tags";
 import { closedPortWarnings } from "../workloads/tcp-servers";
 import { plainHttpWarning } from "./access/server-tls";
 import {

@@ -8,13 +8,13 @@ import { JsonPasses } from "../terraform/json-passes";
 /** Smaller pools plan quickly with direct references, which tools that read a plan's configuration can follow. */
 export const MAX_SMALL_POOL = 20;
 
-const KEY = Symbol("LargePools");
+const STATE = Symbol("LargePools");
 
 /** Keeps the plans of a stack's large pools fast. It rewrites the finished JSON, because only that has all overrides of the user. */
 export class LargePools {
   public static of(scope: Construct): LargePools {
     const stack = TerraformStack.of(scope);
-    return attach(stack, KEY, () => new LargePools(stack));
+    return attach(stack, STATE, () => new LargePools(stack));
   }
 
   private readonly pools = new Map<Construct, ITerraformIterator>();

@@ -1,9 +1,9 @@
 import { IConstruct } from "constructs";
 import { program } from "../bundler/program";
 import { ref, Token } from "../core/terraform";
-import { sharedText } from "../terraform/texts/shared-texts";
 import { lazyTemplate } from "../terraform/template";
 import { escapeTemplate } from "../terraform/template-text";
+import { sharedText } from "../terraform/texts/shared-texts";
 import { LOCAL_PROGRAM } from "./local-step";
 import { RemoteScript } from "./remote-script";
 

@@ -1,4 +1,4 @@
-import { Construct } from "constructs";
+import { attach } from "../core/attach";
 import { TerraformStack } from "../core/terraform";
 
 /** The passes over the finished JSON of a stack, in their order. Only that JSON has the user's overrides and `moved` blocks. */
@@ -16,18 +16,17 @@ const PASSES = [
 type Name = (typeof PASSES)[number];
 type Pass = (json: ReturnType<TerraformStack["toTerraform"]>) => object;
 
-const ID = "JSON passes";
+const STATE = Symbol("JsonPasses");
 
 /** Finishes the JSON of a stack, in an order that does not depend on the user's program. */
-export class JsonPasses extends Construct {
+export class JsonPasses {
   public static of(stack: TerraformStack): JsonPasses {
-    return (stack.node.tryFindChild(ID) as JsonPasses | undefined) ?? new JsonPasses(stack);
+    return attach(stack, STATE, () => new JsonPasses(stack));
   }
 
   private readonly passes = new Map<Name, Pass>();
 
   private constructor(stack: TerraformStack) {
-    super(stack, ID);
     const toTerraform = stack.toTerraform.bind(stack);
     stack.toTerraform = () => PASSES.reduce((json, name) => this.passes.get(name)?.(json) ?? json, toTerraform());
   }

@@ -17,9 +17,9 @@ const indentOf = (line = "") => line.search(/[^ ]/);
 const unindented = (line: string) => line.replace(/^ +/, "");
 const isEscaped = (line: string) => line.startsWith("\\");
 
-/** Puts a backslash before a line that would read like the notation. */
+/** Puts a backslash before a line that would read like the notation. The bundle must be ASCII, so the marks are escaped. */
 export function escaped(line: string): string {
-  return /^[~\\]|[→·]/.test(line) ? `\\${line}` : line;
+  return /^[~\\]|[\u2192\u00b7]/.test(line) ? `\\${line}` : line;
 }
 
 /** Joins short lines that belong together, such as `tags: → Name: web`, or `[Unit] · After=docker.service`. */

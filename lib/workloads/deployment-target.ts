@@ -119,7 +119,7 @@ export function importTarget<Options extends object>(
   if (given.length !== 1 || (version !== undefined && hosts.length === 0)) {
     throw error(
       "access requires either deploymentTarget, or version and hosts",
-      `${PASTE}, or set only version if this library did not create it`,
+      `${howToPaste()}, or set only version if this library did not create it`,
     );
   }
 
@@ -166,7 +166,9 @@ function candidatesOf({ _ssh: ssh }: MachineAccess, first: DeploymentTarget<obje
   return machines.length === 1 ? undefined : { list, hostnames: machines.map(({ hostname }) => hostname) };
 }
 
-const PASTE = `copy deployment_target from the service's output in \`${cdkCommand("output")}\``;
+function howToPaste(): string {
+  return `copy deployment_target from the service's output in \`${cdkCommand("output")}\``;
+}
 
 function parseTarget<Options>(path: string, framework: string, text = ""): DeploymentTarget<Options> {
   let target: Partial<DeploymentTarget<Options>> | null = null;
@@ -180,14 +182,14 @@ function parseTarget<Options>(path: string, framework: string, text = ""): Deplo
     throw new ConfigurationError(path, {
       what: "deploymentTarget must be the unchanged output of a service",
       got: text,
-      fix: text.includes('\\"') ? "remove the backslashes before its quotes" : PASTE,
+      fix: text.includes('\\"') ? "remove the backslashes before its quotes" : howToPaste(),
     });
   }
   if (target.framework !== framework) {
     throw new ConfigurationError(path, {
       what: `deploymentTarget must belong to ${framework}`,
       got: target.framework,
-      fix: PASTE,
+      fix: howToPaste(),
     });
   }
   return target as DeploymentTarget<Options>;

@@ -17,7 +17,9 @@ function platformWith({ application, job }: Secrets, props: Partial<MesosCluster
   cluster.addJob("Report", { image: "report:1", secretEnv: job });
 
   const { machines, edges } = SynthesizedCluster.fromStack(stack);
-  const steps = Object.entries(Synthesized.of(stack).json.resource.null_resource).filter(([name]) => !/Shop|Report/.test(name));
+  const steps = Object.entries(Synthesized.of(stack).withTexts.resource.null_resource).filter(
+    ([name]) => !/Shop|Report/.test(name),
+  );
   return { edges, machines: machines.map(({ text }) => text), steps: steps.map(([name, { triggers }]) => [name, triggers]) };
 }
 

@@ -14,6 +14,7 @@ import {
 import { EARLY_CHECK_CONTEXT } from "../../lib/contracts/stack/early-check";
 import { withoutPoolLocals } from "../../lib/contracts/stack/pool-locals";
 import { isOfRecord } from "../../lib/contracts/stack/record-name";
+import { isTextLocal, withoutTextLocals } from "../../lib/contracts/stack/text-locals";
 import { warnAboutSlowPlans } from "../../lib/mesos/agents/agent-limit";
 import { MAX_SMALL_POOL } from "../../lib/nodes/large-pools";
 import { newNetwork, newStack, Synthesized, warnings } from "../support/cluster";
@@ -35,8 +36,8 @@ function cluster(props: Partial<MesosAgentPoolProps> = { access }) {
 /** The stack as cdktf writes it, before the library adds the locals of pools. */
 function directJson(stack: TerraformStack) {
   const json = TerraformStack.prototype.toTerraform.call(stack);
-  const ofRecord = Object.entries(stack.toTerraform().locals).filter(([name]) => isOfRecord(name));
-  return JSON.parse(JSON.stringify({ ...json, locals: { ...json.locals, ...Object.fromEntries(ofRecord) } }));
+  const added = Object.entries(stack.toTerraform().locals).filter(([name]) => isOfRecord(name) || isTextLocal(name));
+  return withoutTextLocals({ ...json, locals: { ...json.locals, ...Object.fromEntries(added) } });
 }
 
 /** The arguments in which a block with `for_each` names another one, as `type.argument -> type`. */
@@ -140,7 +141,7 @@ describe("a large pool", () => {
   test("has the same blocks and the same snapshot as with direct references", () => {
     const { stack, masters } = cluster();
     new MesosAgentPool(stack, "Others", { masters, size: LARGE });
-    const [json, direct] = [Synthesized.of(stack).json, directJson(stack)];
+    const [json, direct] = [Synthesized.of(stack).withTexts, directJson(stack)];
     expect(json).not.toEqual(direct);
     expect(withoutPoolLocals(json)).toEqual({ ...direct, "//": json["//"] });
     const [text, directText] = [json, direct].map((each) => SynthesizedCluster.fromJson(JSON.stringify(each)).text);
@@ -163,7 +164,7 @@ describe("a large pool", () => {
 
 test("a small pool keeps its direct references", () => {
   const { stack } = cluster({ access, size: MAX_SMALL_POOL });
-  expect(Synthesized.of(stack).json.resource).toEqual(directJson(stack).resource);
+  expect(Synthesized.of(stack).withTexts.resource).toEqual(directJson(stack).resource);
 });
 
 describe("the warning about slow plans", () => {

@@ -75,7 +75,7 @@ test("accepts a URL and a checksum that are known after apply", () => {
   const stack = newStack();
   const [url, sha256] = ["url", "sha"].map((name) => new TerraformVariable(stack, name, {}).stringValue);
   cluster(archive({ url, sha256 }), {}, stack);
-  expect(JSON.stringify(Synthesized.of(stack).json)).toMatch(
+  expect(JSON.stringify(Synthesized.of(stack).withTexts)).toMatch(
     /download .{0,4}\$\{[^}]*var\.url[^}]*\}.{0,4} .{0,4}\$\{[^}]*var\.sha/,
   );
   expect(warnings(stack).join()).not.toContain("offline");

@@ -60,9 +60,11 @@ export function textResolver(locals: Locals = {}): (template: string) => string 
     }
 
     const constantsByEnd = new Map(constantsOf(template).map((constant) => [constant.end, constant]));
+    // A user's expression with a comment prevents parsing. Only a script then has references, which are quoted if it is a call.
+    const unparsed = { isQuoted: /^\$\{\w+\(/.test(template) };
     return template.replace(REFERENCE, (reference, local: string, name: string | undefined, position: number) => {
       // A user's text can look like a reference. It is then escaped, and lies inside a constant.
-      const before = constantsByEnd.get(position);
+      const before = constantsByEnd.size > 0 ? constantsByEnd.get(position) : unparsed;
       if (before === undefined) {
         return reference;
       }

@@ -1,5 +1,6 @@
 import { ErrorDetails } from "../../core/errors";
 import { DockerTask } from "../../mesos/security/docker-root";
+import { isHttpCheck } from "../../settings/http-check";
 import { AgentRequirements, cniNetworksOf } from "../../workloads/matching-agents";
 import { VolumeNeeds } from "../../workloads/matching-disks";
 import { isolatorsIf, NeededIsolator } from "../../workloads/needed-isolators";
@@ -108,11 +109,6 @@ export function isUnroutedDatabase(application: Workload): boolean {
   const { routes, labels, hasHttpCheck } = application;
   const hasProxyLabels = Object.keys(labels).some((name) => /^(traefik\.|HAPROXY_\d+_VHOST)/.test(name));
   return hasPersistentVolume(application) && routes === undefined && hasHttpCheck !== true && !hasProxyLabels;
-}
-
-/** Whether a health check or a readiness check sends HTTP requests. */
-export function isHttpCheck({ protocol, command }: { readonly protocol?: string; readonly command?: string }): boolean {
-  return protocol === undefined ? command === undefined : protocol.includes("HTTP");
 }
 
 function isolatorsOf({ volumes = [], linuxInfo = {} }: MarathonContainer): NeededIsolator[] {

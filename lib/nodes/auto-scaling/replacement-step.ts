@@ -7,8 +7,8 @@ import { awsCredentials, warnAboutProvider } from "../../remote/aws-credentials"
 import { callVariables, LocalCall } from "../../remote/local-call";
 import { awsCliVariables, localStep } from "../../remote/local-step";
 import { MachineAccess } from "../../remote/machine-access";
-import { sharedText } from "../../terraform/texts/shared-texts";
 import { lazyValue, renderTemplate } from "../../terraform/template";
+import { sharedText } from "../../terraform/texts/shared-texts";
 import { regionOf } from "../aws/location";
 import type { INodes } from "../nodes";
 import { impactTriggers } from "../updates/impact";

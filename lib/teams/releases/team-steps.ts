@@ -12,11 +12,11 @@ import { awsCredentials, warnAboutProvider } from "../../remote/aws-credentials"
 import { SettingValues, valueTriggers } from "../../remote/cluster-setting";
 import { awsCliVariables, LOCAL_PROGRAM } from "../../remote/local-step";
 import { addInstanceDependency, terraformAddress } from "../../terraform/dependencies";
-import { sharedText } from "../../terraform/texts/shared-texts";
 import { checkStackOf } from "../../terraform/stack-checks";
 import { StackProviders } from "../../terraform/stack-providers";
 import { lazyTemplate, lazyValue, quotedTemplate, referencesInJson } from "../../terraform/template";
 import { escapeTemplate } from "../../terraform/template-text";
+import { sharedText } from "../../terraform/texts/shared-texts";
 import { PublishedValues } from "./published-values";
 
 /** The functions are called during synthesis. */

@@ -5,7 +5,7 @@ export interface Source {
   readonly lines: readonly string[];
   /** Whether it can have the lines of an earlier source with indentation. */
   readonly canIndent?: boolean;
-  /** Whether all its lines count as common. */
+  /** Whether it stands for several equal texts, so that all its lines are common. */
   readonly isRepeated?: boolean;
 }
 

@@ -1,4 +1,5 @@
 import { createHash } from "node:crypto";
+import { posix } from "node:path";
 import { IConstruct } from "constructs";
 import { programName } from "../../bundler/program";
 import type { StackBlocks } from "../../contracts/stack/pool-locals";
@@ -35,13 +36,13 @@ interface Place {
   readonly kind: Kind;
 }
 
-const KEY = Symbol("SharedTexts");
+const STATE = Symbol("SharedTexts");
 
 /** Stores each long text of a stack once. It changes only the blocks and the arguments that the library's constructs name. */
 export class SharedTexts {
   public static of(scope: IConstruct): SharedTexts {
     const stack = TerraformStack.of(scope);
-    return attach(stack, KEY, () => new SharedTexts(stack));
+    return attach(stack, STATE, () => new SharedTexts(stack));
   }
 
   private readonly places: Place[] = [];
@@ -67,10 +68,11 @@ export class SharedTexts {
     this.places.push({ element, kind });
   }
 
+  /** Lazy values can call this, because a text always gets the same reference. */
   public referTo(text: string): string {
     if (!this.referencesByText.has(text) && isLiteral(text)) {
       const digest = createHash("sha256").update(text).digest("hex");
-      const nameWith = (digits: number) => `${nameFrom(programName(text) ?? text)}_${digest.slice(0, digits)}`;
+      const nameWith = (digits: number) => `${shortNameOf(text)}_${digest.slice(0, digits)}`;
       const name = this.templatesByName.has(nameWith(4)) ? nameWith(digest.length) : nameWith(4);
       this.templatesByName.set(name, escapeTemplate(text));
       this.referencesByText.set(
@@ -100,7 +102,7 @@ export class SharedTexts {
     for (const { element, argument, kind, id } of places.sort((a, b) => Number(a.id > b.id) - Number(a.id < b.id))) {
       const [nodes = "step"] = element.node.scopes.flatMap((scope) => this.namesOfNodes.get(scope) ?? []);
       const block = "terraformResourceType" in element ? json.resource?.[element.terraformResourceType]?.[id] : json.locals;
-      visit(block, argument ?? id, { family: `${nodes}_${kind}`, isRepeated: block?.for_each !== undefined });
+      visit(block, argument ?? id, { family: `${nodes}_${kind}`, hasInstances: block?.for_each !== undefined });
     }
 
     const locals = store.finish();
@@ -142,6 +144,12 @@ function splitAt(text: string, separator: string): string[] {
     }
   }
   return [...pieces, text.slice(start)];
+}
+
+/** The step of each application has several of these names. */
+function shortNameOf(text: string): string {
+  const program = programName(text);
+  return program === undefined ? nameFrom(text).split("_")[0] : nameFrom(posix.basename(program, ".sh"));
 }
 
 function isLiteral(text: string): boolean {

@@ -19,12 +19,13 @@ export interface Origin {
   /** The path of the file that it is. */
   readonly path?: string;
   /** Whether Terraform parses it again for each instance of its block. */
-  readonly isRepeated?: boolean;
+  readonly hasInstances?: boolean;
 }
 
 /** A constant part of one or more templates of a family. References replace its common lines. */
 interface Text {
   lines: readonly string[];
+  /** Whether several templates or instances have it. */
   isRepeated?: boolean;
   readonly path?: string;
   readonly canIndent?: boolean;
@@ -88,10 +89,10 @@ export class TextStore {
     };
   }
 
-  private textFor(content: string, { family, path, isRepeated }: Origin, canIndent: boolean): Text {
+  private textFor(content: string, { family, path, hasInstances }: Origin, canIndent: boolean): Text {
     const texts = this.families.get(family) ?? new Map<string, Text>();
     const text = texts.get(content) ?? { path, canIndent, lines: content.split("\n") };
-    text.isRepeated = isRepeated === true || texts.has(content);
+    text.isRepeated = hasInstances === true || texts.has(content);
     this.families.set(family, texts.set(content, text));
     return text;
   }

@@ -1,5 +1,5 @@
 import { checkLater } from "../../core/check-later";
-import { checkImageTag, imageTagWarning } from "../image-tags";
+import { checkImageTag, imageTagWarning } from "../../settings/image-tags";
 import { plainSecretWarning } from "../plain-secrets";
 import { TaskNeeds } from "./task-needs";
 

@@ -208,7 +208,7 @@ describe("the stack", () => {
 
   test("removes applications and settings before the drain, and updates shared machines after it", () => {
     const stack = stackOf({ Agents: group("a", "b") });
-    const { terraform_data: data, null_resource: steps } = Synthesized.of(stack).json.resource;
+    const { terraform_data: data, null_resource: steps } = Synthesized.of(stack).withTexts.resource;
     const addressOf = (name: RegExp) => `terraform_data.${Object.keys(data).find((id) => name.test(id))}`;
     const [before, drain] = [dependenciesOf(stack), addressOf(/_agentremoval_drain_/)];
     expect(before(addressOf(/^Masters_settings_/))).toContain(drain);

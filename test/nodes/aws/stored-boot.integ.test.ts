@@ -137,7 +137,7 @@ describe("the largest stack", () => {
   });
 
   test("has objects that refer to no resource, so create_before_destroy cannot spread", () => {
-    const texts = Object.values<unknown>(synthesized.json.locals).filter((text) => String(text).startsWith("#cloud-config"));
+    const texts = Object.values<unknown>(synthesized.withTexts.locals).filter((text) => String(text).startsWith("#cloud-config"));
     expect(texts.map((text) => String(text).match(/(?<!\$)\$\{[a-z]/g))).toEqual(Array(4).fill(null));
   });
 

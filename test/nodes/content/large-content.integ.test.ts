@@ -1,5 +1,7 @@
 import { gzipSync } from "zlib";
 import { MachineAccess, MachineContent, NodeGroup, NodePool, SynthesizedCluster, ZooKeeperEnsemble } from "../../../lib";
+import { mapTexts } from "../../../lib/core/plain-object";
+import { inShortParts } from "../../../lib/terraform/texts/text-table";
 import { newNetwork, newStack, Synthesized } from "../../support/cluster";
 import { largeText } from "../../support/inputs/large-content";
 import { newHosts } from "../../support/stacks/hosts";
@@ -50,12 +52,15 @@ test.each([NodeGroup, NodePool])("keeps user data and commands of Systems Manage
 });
 
 test("writes a large text in parts that Terraform parses quickly and joins exactly", () => {
-  const { locals } = Synthesized.of(stackWith(TEXT, NodePool)).json;
-  const template = Object.values<unknown>(locals).find(
+  const { json, withTexts } = Synthesized.of(stackWith(TEXT, NodePool));
+  const template = Object.values<unknown>(withTexts.locals).find(
     (value) => typeof value === "string" && value.includes("/etc/large <<"),
   ) as string;
-  expect(Math.max(...template.split('${""}').map(({ length }) => length))).toBeLessThan(20_000);
-  expect(evaluate(template)).toBe(`put 0644 /etc/large <<'END'\n${TEXT}END\nowned_by web /etc/large\n`);
+  const parts: string[] = [];
+  mapTexts(json.locals, (text) => parts.push(...text.split('${""}')));
+
+  expect(Math.max(...parts.map(({ length }) => length))).toBeLessThan(20_000);
+  expect(evaluate(inShortParts(template))).toBe(`put 0644 /etc/large <<'END'\n${TEXT}END\nowned_by web /etc/large\n`);
 });
 
 test("sends large files to existing hosts over SSH, without AWS", () => {

@@ -12,7 +12,7 @@ describe("the first plan", () => {
     const nodes = new Nodes(stack, "Nodes", { network: newNetwork(stack), size: 1, access: MachineAccess.systemsManager() });
     new MachineContent(stack, "Content", { nodes, files: [{ path, content }] });
 
-    const { null_resource: steps, terraform_data: records = {} } = Synthesized.of(stack).json.resource;
+    const { null_resource: steps, terraform_data: records = {} } = Synthesized.of(stack).withTexts.resource;
     const blocks = [...Object.values(steps), ...Object.values(records)];
     return blocks.flatMap((block) => Object(block.triggers ?? Object(block.triggers_replace).machine)[path] ?? [])[0];
   }

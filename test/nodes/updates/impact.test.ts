@@ -37,7 +37,7 @@ function cluster({ masters: ofMasters, pool, file = "a", reachesMasters = true }
 }
 
 function impactOf(stack: TerraformStack): Record<string, string> {
-  const { null_resource: steps = {}, terraform_data: records } = Synthesized.of(stack).json.resource;
+  const { null_resource: steps = {}, terraform_data: records } = Synthesized.of(stack).withTexts.resource;
   const triggers = [...Object.values(steps), ...Object.values(records)].flatMap((each) =>
     Object.entries<string>(Object(each.triggers ?? each.triggers_replace)),
   );

@@ -2,6 +2,7 @@
 import { createHash } from "crypto";
 import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync, writeFileSync } from "fs";
 import { join } from "path";
+import { withoutTextLocals } from "../../../lib/contracts/stack/text-locals";
 import { STAGES_CONTEXT } from "../../../lib/contracts/voters/stages";
 import type { Architecture } from "./code";
 
@@ -55,7 +56,7 @@ function synthesizeWhole(architecture: Architecture, stages: unknown, outdir: st
   /* eslint-enable @typescript-eslint/no-require-imports */
   const stack = newStack("mesos", new App({ outdir, stackTraces: false, context: { [STAGES_CONTEXT]: stages } }));
   defineCluster(stack, architecture);
-  return JSON.parse(Testing.synth(stack));
+  return withoutTextLocals(JSON.parse(Testing.synth(stack)));
 }
 
 function reduced({ resource, locals, provider, output }: Synthesis): Synthesis {

@@ -43,7 +43,7 @@ const MADE_UP = ["id", "zone_id", "name", "bucket"];
  */
 export class Plan {
   public static of(stack: TerraformStack): Plan {
-    const { resource, locals } = Synthesized.of(stack).json;
+    const { resource, locals } = Synthesized.of(stack).withTexts;
     return new Plan(resource, locals);
   }
 

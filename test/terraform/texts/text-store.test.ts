@@ -3,7 +3,7 @@ import { textResolver, withoutTextLocals } from "../../../lib/contracts/stack/te
 import { similarTemplates, stored } from "./stored";
 
 const LONG = "x".repeat(100);
-const REPEATED = () => ({ isRepeated: true });
+const REPEATED = () => ({ hasInstances: true });
 
 test.each([
   ["text around a reference", `a${LONG}\${each.key}b${LONG}`, "@${each.key}@"],
@@ -49,7 +49,7 @@ test.each(["\\u0024{a}", "\\U0001F600", "\\r"])("keeps a quoted string with %s",
 test("a reader gets every template back", () => {
   fc.assert(
     fc.property(similarTemplates, (originals) => {
-      const { locals, templates } = stored(originals, (index) => ({ isRepeated: index === 0 }));
+      const { locals, templates } = stored(originals, (index) => ({ hasInstances: index === 0 }));
       expect(templates.map(textResolver(locals))).toEqual(originals);
     }),
   );
@@ -62,6 +62,11 @@ test("a reader resolves the locals of 0.4.0", () => {
     own: '${f("${local.mesos_quoted_0123456789ab}")}',
   };
   expect(withoutTextLocals({ locals })).toEqual({ locals: { own: '${f("c\\nsay \\"a\\"\\nb")}' } });
+});
+
+test("a reader resolves the program of a script in which a user's expression has a comment", () => {
+  const resolve = textResolver({ mesos_texts: { program: "a\nb" } });
+  expect(resolve('${f("${(local.mesos_texts).program} ${1 /* c */}")}')).toBe('${f("a\\nb ${1 /* c */}")}');
 });
 
 test("a reader fails if a text is missing", () => {

@@ -23,7 +23,7 @@ function valuesOf(templates: readonly string[], locals: object = {}): string[] {
 test("Terraform gives each template the same value after its texts are stored", () => {
   const long = Array.from({ length: 2000 }, (_, index) => `line ${index}\n`).join("");
   const originals = [...fc.sample(similarTemplates, 150).flat(), long, `#cloud-config\n${long.replaceAll("line", "    line")}`];
-  const { locals, templates } = stored(originals, (index) => ({ isRepeated: index % 5 === 0 }));
+  const { locals, templates } = stored(originals, (index) => ({ hasInstances: index % 5 === 0 }));
 
   expect(Object.keys(locals).sort()).toEqual(["mesos_indented", "mesos_passages", "mesos_texts"]);
   expect(valuesOf(templates, locals)).toEqual(valuesOf(originals));

@@ -33,12 +33,9 @@ export function storesIn(stack: LeanStack): Stores {
 }
 
 export function descriptionsIn({ blocks }: LeanStack): MachineDescription[] {
-  const withTexts = (_: string, value: unknown) =>
-    typeof value === "string" ? value.replace(/\$\{(local\.\w+)\}/g, (_text, name) => String(blocks.get(name)?.value)) : value;
-  const descriptions = [...blocks.values()].flatMap(
+  return [...blocks.values()].flatMap(
     ({ value }) => (value as Partial<DescriptionLocal> | undefined)?.mesosConstructsMachine?.description ?? [],
   );
-  return JSON.parse(JSON.stringify(descriptions, withTexts));
 }
 
 function factsOf(stack: LeanStack): Map<string, string> {

@@ -2,6 +2,7 @@ import { createHash } from "node:crypto";
 import { TerraformResource } from "cdktf";
 import { TokenMap } from "cdktf/lib/tokens/private/token-map";
 import { ManifestLocal } from "../../../../lib/contracts/manifests/nodes";
+import { withoutTextLocals } from "../../../../lib/contracts/stack/text-locals";
 import { withoutTraces } from "../../../../lib/terraform/untraced";
 import { Program, ProgramStack, Variant } from "./program";
 
@@ -31,7 +32,7 @@ export function synthesize(program: Program, variant: Variant): LeanStack {
     const { stack } = new ProgramStack(program, variant);
     stack.runAllValidations();
     stack.node.findAll().filter(TerraformResource.isTerraformResource).forEach(emptyProvisioners);
-    return JSON.parse(withoutLookups(stack.toTerraform()));
+    return JSON.parse(withoutLookups(withoutTextLocals(stack.toTerraform())));
   });
 
   // Checks only warn.
