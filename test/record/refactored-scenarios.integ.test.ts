@@ -2,6 +2,7 @@ import { TerraformStack, Testing } from "cdktf";
 import { Construct } from "constructs";
 import { FormerPaths } from "../../lib";
 import { RECORD_NAME } from "../../lib/contracts/stack/record-name";
+import { withoutTextLocals } from "../../lib/contracts/stack/text-locals";
 import { SCENARIOS } from "../support/scenarios";
 import { stacksOf } from "../support/scenarios/examples";
 import { ClosedAndOpen } from "../support/stacks/closed-and-open";
@@ -60,7 +61,7 @@ function deployedValues(stack: TerraformStack): Set<string> {
   const stacks = stacksOf(stack);
   stacks.forEach((each) => each.prepareStack());
   stacks.forEach((each) => each.runAllValidations());
-  return new Set(stacks.flatMap((each) => linesOf(each.toTerraform(), "")));
+  return new Set(stacks.flatMap((each) => linesOf(withoutTextLocals(each.toTerraform()), "")));
 }
 
 function differences(before: TerraformStack, after: TerraformStack): string[] {

@@ -5,6 +5,7 @@ import { programName } from "../../bundler/program";
 import type { StackBlocks } from "../../contracts/stack/pool-locals";
 import { textExpression, TEXTS } from "../../contracts/stack/text-locals";
 import { attach } from "../../core/attach";
+import { lastingPathInStack } from "../../core/lasting-path";
 import { ref, TerraformLocal, TerraformResource, TerraformStack, Token } from "../../core/terraform";
 import { ANY_TOKEN, NUMBER_TOKEN } from "../../core/tokens";
 import { hasTerraformReference } from "../../machine/placeholders";
@@ -50,13 +51,13 @@ export class SharedTexts {
   private readonly templatesByName = new Map<string, string>();
   private readonly referencesByText = new Map<string, string>();
 
-  private constructor(private readonly stack: TerraformStack) {
+  private constructor(stack: TerraformStack) {
     JsonPasses.of(stack).set("shared texts", (json) => this.store(json));
   }
 
   /** Declares that the machines below this construct are similar. */
   public addNodes(nodes: IConstruct): void {
-    const ids = nodes.node.scopes.slice(this.stack.node.scopes.length).map(({ node }) => node.id);
+    const ids = lastingPathInStack(nodes).split("/");
     this.namesOfNodes.set(nodes, nameFrom(ids.slice(-2).join(" ")));
   }
 

@@ -76,7 +76,10 @@ describe("a pool with a size", () => {
 
   test("lets replace repeat every resource that follows the instances of the masters", () => {
     const stack = stackOf({ size: 2, access: MachineAccess.systemsManager() }, () => MachineAccess.systemsManager());
-    const { resource, locals } = Synthesized.of(stack).json as unknown as { resource: Record<string, object>; locals: object };
+    const { resource, locals } = Synthesized.of(stack).withTexts as unknown as {
+      resource: Record<string, object>;
+      locals: object;
+    };
     const { mesosConstructsSteps: repeated } = Object.values(locals).find((each) => each?.mesosConstructsSteps) as StepsLocal;
     // Descriptions of machines and the record's regions do not follow instances.
     expect(JSON.stringify(Object.values(locals).map((each) => each?.mesosConstructsMachine?.description))).not.toContain(

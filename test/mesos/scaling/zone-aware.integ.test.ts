@@ -15,7 +15,7 @@ function stackWith(zoneAware: boolean) {
 }
 
 test("leaves no placeholder in the stack, except in the descriptions of machines", () => {
-  const { json } = Synthesized.of(stackWith(true));
+  const json = Synthesized.of(stackWith(true)).withTexts;
   expect(JSON.stringify(json, (key, value) => (key === "mesosConstructsMachine" ? undefined : value))).not.toMatch(
     /[\uE000\uE001]|\\ue00[01]/,
   );
