@@ -7,12 +7,11 @@ const ROUNDS = 15;
 
 /**
  * Compares loading the package with loading only cdktf. The package loads the AWS provider's files on first use, so `synth` measures those.
- *
- * @param {boolean} once
+ * `--once` runs all rounds too, because it judges the memory, which varies between processes.
  */
-function importBenchmark(once) {
+function importBenchmark() {
   const load = (name) => inFreshProcess(join(__dirname, "import-child.js"), name);
-  const [ours, theirs] = byTurns(once ? 1 : ROUNDS, [() => load(BUILD), () => load("cdktf")]);
+  const [ours, theirs] = byTurns(ROUNDS, [() => load(BUILD), () => load("cdktf")]);
   const compare = (what, unit, limits) =>
     comparison({
       what,

@@ -36,12 +36,13 @@ const lazyProviders = {
       const contents = readFileSync(path, "utf8").replace(
         /^export \{ (\w+)(?: as (\w+))? \} from (".*");$/gm,
         (_, name, alias = name, file) =>
-          `let ${alias}; Object.defineProperty(exports, "${alias}", { get: () => (${alias} ??= require(${file}).${name}) });`,
+          `let ${alias}; Object.defineProperty(classes, "${alias}", { get: () => (${alias} ??= require(${file}).${name}) });`,
       );
       if (/^export /m.test(contents)) {
         throw new Error(`${path} must export one class on each line`);
       }
-      return { contents };
+      // Each of the many imports copies all of a module's own properties, but shares its prototype.
+      return { contents: `const classes = {};\n${contents}\nmodule.exports = Object.create(classes);` };
     });
   },
 };
