@@ -7,7 +7,17 @@ export function isPlainObject(value: unknown): value is Record<string, unknown> 
   return prototype === null || Object.getPrototypeOf(prototype) === null;
 }
 
-/** Converts each text in a JSON value. */
+/** Copies a JSON value, and converts each text in it. As in JSON, the copy has no properties that are `undefined`. */
 export function mapTexts<Result = unknown>(value: unknown, convert: (text: string) => unknown): Result {
-  return JSON.parse(JSON.stringify(value), (_, each) => (typeof each === "string" ? convert(each) : each));
+  if (typeof value === "string") {
+    return convert(value) as Result;
+  }
+  if (typeof value !== "object" || value === null) {
+    return value as Result;
+  }
+  if (Array.isArray(value)) {
+    return value.map((item) => mapTexts(item ?? null, convert)) as Result;
+  }
+  const entries = Object.entries(value).map(([key, each]) => [key, mapTexts(each, convert)]);
+  return Object.fromEntries(entries.filter(([, each]) => each !== undefined));
 }
