@@ -64,7 +64,8 @@ export function provisioners(
     const whole = script();
     const compressed = `base64gzip(${quotedTemplate(textOf(whole), whole.references).slice(0, -1)}${ONLY_IN_APPLY}")`;
     const program = scope === undefined ? RUN_COMMAND : sharedText(scope, RUN_COMMAND);
-    return fitsOneVariable(whole)
+    // Preparing only collects the references, which both forms share, so it need not compress the script.
+    return context.preparing || fitsOneVariable(whole)
       ? {
           ...settings(),
           PROGRAM: scope === undefined ? escapeTemplate(program) : program,
