@@ -1,8 +1,12 @@
 import { TerraformStack } from "cdktf";
 import { SoftwareMirror, SynthesizedCluster } from "../lib";
 import { nodesOf } from "./fakes/vendors/fake-mirror";
+import { describeUnless } from "./support/describe-unless";
+import { cloudConfigErrors, missingSchema } from "./support/formats/cloud-init-schema";
+import { expandText } from "./support/formats/expand-text";
 import { read } from "./support/manual";
 import { EXAMPLES, stacksOf } from "./support/scenarios/examples";
+import { privateLines } from "./testing/private-lines";
 
 /** The sentence with the advice of the manual that a cluster does not follow. Synthesis warns about the remaining advice. */
 function omissions(stack: TerraformStack, { machines, text }: SynthesizedCluster): string {
@@ -37,5 +41,22 @@ describe.each(Object.entries(EXAMPLES))("the example %s", (name, create) => {
     const introduction = read(`examples/${name}/README.md`).split("\n").slice(0, 5).join("\n");
     const sentences = [read(`examples/${name}/stack.ts`), introduction].map((text) => /It leaves out [^.]+\./.exec(text)?.[0]);
     expect(sentences).toEqual(Array(2).fill(omissions(stack, cluster)));
+  });
+
+  test("has a compact text that expands to exactly its text", () => {
+    const { text, compactText } = cluster;
+    expect(expandText(compactText)).toBe(text);
+    expect(compactText.length).toBeLessThan(text.length);
+  });
+
+  test("shows none of the library's programs or private names", () => {
+    expect(privateLines(cluster.text)).toEqual([]);
+  });
+
+  describeUnless(missingSchema, "has cloud-configs", () => {
+    test("that cloud-init's schema accepts", () => {
+      const inAws = cluster.machines.filter(({ resources }) => !resources.some((line) => line.startsWith("connection.")));
+      expect(inAws.flatMap(({ cloudConfig }) => cloudConfigErrors(String(cloudConfig)))).toEqual([]);
+    });
   });
 });

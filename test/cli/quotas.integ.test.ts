@@ -11,7 +11,7 @@ import { EmbeddedAws } from "../../scripts/embedded-aws/embedded-aws";
 import { newNetwork, newStack, Synthesized } from "../support/cluster";
 import { callEc2 } from "../support/embedded-aws";
 import { Project } from "../support/projects/project";
-import { vcpus } from "../support/reference/examples";
+import { asCommandsRead, vcpus } from "../support/reference/examples";
 import { EXAMPLES } from "../support/scenarios/examples";
 
 const [ON_DEMAND, SPOT] = ["L-1216C47A", "L-34B43A08"];
@@ -35,7 +35,7 @@ test.each([
   ["small-cluster", "**6 on-demand vCPUs**"],
   ["production", "**18 on-demand vCPUs**"],
 ])("the costs of %s name its vCPUs", (name, expected) => {
-  expect(vcpus(EXAMPLES[name]())).toBe(expected);
+  expect(vcpus(asCommandsRead(EXAMPLES[name]()))).toBe(expected);
 });
 
 describe("a pool with scaling", () => {

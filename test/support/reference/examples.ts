@@ -17,14 +17,16 @@ export function examplePages(): Record<string, string> {
   const pages = Object.entries(EXAMPLES).map(([name, create]) => {
     const path = `examples/${name}/README.md`;
     const [introduction] = readFileSync(join(__dirname, "../../..", path), "utf8").split(MARK);
-    const diagram = section("Machines and open ports", code("mermaid", SynthesizedCluster.fromStack(create()).diagram));
-    return [path, `${blocks(introduction.trim(), MARK, diagram, section("Monthly cost", costs(create())))}\n`];
+    const stack = create();
+    const diagram = section("Machines and open ports", code("mermaid", SynthesizedCluster.fromStack(stack).diagram));
+    const cost = section("Monthly cost", costs(asCommandsRead(stack)));
+    return [path, `${blocks(introduction.trim(), MARK, diagram, cost)}\n`];
   });
   return Object.fromEntries(pages);
 }
 
-function costs(stack: TerraformStack): string {
-  const cost = estimate([asCommandsRead(stack)]);
+function costs(stack: Stack): string {
+  const cost = estimate([stack]);
   if (cost.least === 0 && cost.withoutPrice.length === 0) {
     return "None: the stack creates no AWS resources.";
   }
@@ -39,8 +41,8 @@ function costs(stack: TerraformStack): string {
 }
 
 /** What `check` compares with the quotas. */
-export function vcpus(stack: TerraformStack): string {
-  const needs = instanceNeeds(asCommandsRead(stack));
+export function vcpus(stack: Stack): string {
+  const needs = instanceNeeds(stack);
   const texts = vcpuNeeds(needs, (type) => cpusOf(type) ?? NaN).map(
     ({ name, least, most }) =>
       `**${least} ${name.replace(" of standard instances", "")}**${most > least ? ` (${most} at the peak)` : ""}`,

@@ -82,9 +82,10 @@ function constructPage(api: Api, tables: Tables, type: ApiType): string {
 const RESOURCES = "Terraform resources";
 
 function contentsOf(stack: TerraformStack): Record<string, string[]> {
-  const { resource = {} } = Synthesized.of(stack).json;
+  const { json } = Synthesized.of(stack);
+  const { resource = {} } = json;
   const hasMachines = "aws_instance" in resource || "null_resource" in resource;
-  const { machines = [], edges = [] } = hasMachines ? SynthesizedCluster.fromStack(stack) : {};
+  const { machines = [], edges = [] } = hasMachines ? SynthesizedCluster.fromJson(JSON.stringify(json)) : {};
   const resources = Object.entries(resource).flatMap(([type, byName]) =>
     Object.values(byName).map((block) => `${type}${"for_each" in block ? " (for_each)" : ""}`),
   );
