@@ -13,6 +13,7 @@ import { terraformEnvironment } from "../../scripts/embedded-aws/terraform-envir
 import { FAKE_SYSTEMS_MANAGER, fakeSystemsManager } from "../fakes/fake-systems-manager";
 import { Synthesized } from "../support/cluster";
 import { pythonPath } from "../support/programs/pythons";
+import { FASTER_TERRAFORM } from "../support/terraform/terraform";
 
 /** Logs its input. */
 const PROGRAM = String.raw`import json, sys, time
@@ -115,7 +116,11 @@ describe("Terraform", () => {
   afterEach(() => rmSync(folder, { recursive: true }));
 
   const run = (command: string, args: string[]) => {
-    const env = { ...terraformEnvironment(), PATH: [folder, dirname(pythonPath()), process.env.PATH].join(":") };
+    const env = {
+      ...terraformEnvironment(),
+      ...FASTER_TERRAFORM,
+      PATH: [folder, dirname(pythonPath()), process.env.PATH].join(":"),
+    };
     return spawnSync(command, args, { cwd: folder, env, encoding: "utf8" });
   };
 

@@ -8,7 +8,7 @@ import { mesosDebs } from "../../support/machine/mesos-debs";
 import { README_NODE, withNode } from "../../support/package/node-versions";
 import { AcceptanceRun } from "../../support/projects/acceptance";
 import { realTraefikRelease } from "../../support/services/real-traefik";
-import { LESS_TO_COLLECT } from "../../support/terraform/terraform";
+import { FASTER_TERRAFORM } from "../../support/terraform/terraform";
 import { temporaryFolder } from "../../support/tools";
 import { printFigure } from "./figures";
 import { packTelegraf } from "./real-telegraf";
@@ -28,7 +28,12 @@ describeMachines("scripts/acceptance local", () => {
     packTelegraf(packages, join(folder, "bin"));
 
     const args = ["local", "--debian", "--packages", packages.folder, `--time-limit=${TIME_LIMIT_MINUTES}`, "--yes"];
-    const run = new AcceptanceRun(args, { ...process.env, ...withNode(README_NODE), ...LESS_TO_COLLECT, XDG_CACHE_HOME: folder });
+    const run = new AcceptanceRun(args, {
+      ...process.env,
+      ...withNode(README_NODE),
+      ...FASTER_TERRAFORM,
+      XDG_CACHE_HOME: folder,
+    });
     await run.expectStatus(0);
 
     printFigure(run.stdout);

@@ -4,7 +4,7 @@ import { terraformEnvironment } from "../../../scripts/embedded-aws/terraform-en
 import { newNetwork } from "../../support/cluster";
 import { callEc2, describeWithAws } from "../../support/embedded-aws";
 import { Project } from "../../support/projects/project";
-import { Terraform } from "../../support/terraform/terraform";
+import { FASTER_TERRAFORM, Terraform } from "../../support/terraform/terraform";
 import { providerFolder } from "../../support/terraform/terraform-providers";
 
 describeWithAws("a running ensemble", (aws) => {
@@ -45,6 +45,7 @@ describeWithAws("a running ensemble", (aws) => {
     const settings = {
       TERRAFORM_BINARY_NAME,
       TF_CLI_CONFIG_FILE,
+      ...FASTER_TERRAFORM,
       TF_DATA_DIR: join(providerFolder(), ".terraform"),
       CHECKPOINT_DISABLE: "1",
     };

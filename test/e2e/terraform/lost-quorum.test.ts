@@ -4,7 +4,7 @@ import { terraformEnvironment } from "../../../scripts/embedded-aws/terraform-en
 import { newNetwork } from "../../support/cluster";
 import { callEc2, describeWithAws } from "../../support/embedded-aws";
 import { Project } from "../../support/projects/project";
-import { Terraform } from "../../support/terraform/terraform";
+import { FASTER_TERRAFORM, Terraform } from "../../support/terraform/terraform";
 import { providerFolder } from "../../support/terraform/terraform-providers";
 
 describeWithAws("an ensemble that has lost two of three volumes", (aws) => {
@@ -20,7 +20,12 @@ describeWithAws("an ensemble that has lost two of three volumes", (aws) => {
     project.useAws(aws());
     const { TERRAFORM_BINARY_NAME, TF_CLI_CONFIG_FILE } = terraformEnvironment();
     const TF_DATA_DIR = join(providerFolder(), ".terraform");
-    Object.assign(project.environment, { TERRAFORM_BINARY_NAME, TF_CLI_CONFIG_FILE, TF_DATA_DIR, CHECKPOINT_DISABLE: "1" });
+    Object.assign(project.environment, FASTER_TERRAFORM, {
+      TERRAFORM_BINARY_NAME,
+      TF_CLI_CONFIG_FILE,
+      TF_DATA_DIR,
+      CHECKPOINT_DISABLE: "1",
+    });
     terraform = new Terraform(join(project.folder, "cdktf.out/stacks/mesos"), aws());
     terraform.write(
       project.synthesize((scope) => {

@@ -9,6 +9,7 @@ import { Synthesized } from "../../support/cluster";
 import { describeWithAws } from "../../support/embedded-aws";
 import { savedDirectory } from "../../support/inputs/user-files";
 import { EXAMPLES } from "../../support/scenarios/examples";
+import { FASTER_TERRAFORM } from "../../support/terraform/terraform";
 import { LOCK_FILE, providerFolder, removeChecksums } from "../../support/terraform/terraform-providers";
 import { missingTools } from "../../support/tools";
 
@@ -16,7 +17,7 @@ describeWithAws("OpenTofu", (aws) => {
   test("validates all services, and applies the small cluster", async () => {
     const program = missingTools("tofu").length === 0 ? "tofu" : join(condaPackage("opentofu", "1.11.5"), "bin/tofu");
     const folder = savedDirectory({});
-    const env = withoutMachines(aws().environment(terraformEnvironment()));
+    const env = withoutMachines(aws().environment({ ...terraformEnvironment(), ...FASTER_TERRAFORM }));
     const tofu = async (...args: string[]) =>
       (await promisify(execFile)(program, [...args, "-no-color"], { cwd: folder, env, maxBuffer: 2 ** 26 })).stdout;
     const write = (example: string) => {

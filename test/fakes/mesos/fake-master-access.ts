@@ -2,6 +2,7 @@ import { spawnSync } from "child_process";
 import { readFileSync, writeFileSync } from "fs";
 import { join } from "path";
 import { terraformProgram, UNATTENDED } from "../../../scripts/embedded-aws/terraform";
+import { FASTER_TERRAFORM } from "../../support/terraform/terraform";
 import { fakeSystemsManager } from "../fake-systems-manager";
 
 /**
@@ -25,7 +26,7 @@ export function terraformWithFakeMasters(folder: string) {
   return (command: string, configuration: object) => {
     write("main.tf.json", JSON.stringify(configuration));
     write("log", "");
-    const env = { ...UNATTENDED, PATH: `${folder}:${process.env.PATH}`, HOME: folder };
+    const env = { ...UNATTENDED, ...FASTER_TERRAFORM, PATH: `${folder}:${process.env.PATH}`, HOME: folder };
     const options = { cwd: folder, env, encoding: "utf8" } as const;
     const { status, stdout, stderr } = spawnSync(terraformProgram().command, [command, "-auto-approve", "-no-color"], options);
     return { status, stdout, stderr, log: readFileSync(join(folder, "log"), "utf8").split("\n").filter(Boolean) };

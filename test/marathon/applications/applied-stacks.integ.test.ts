@@ -20,6 +20,8 @@ import { terraformEnvironment } from "../../../scripts/embedded-aws/terraform-en
 import { FAKE_SYSTEMS_MANAGER } from "../../fakes/fake-systems-manager";
 import { FakeMarathon } from "../../fakes/marathon/fake-marathon";
 import { pythonPath } from "../../support/programs/pythons";
+import { overrideInNativeSyntax } from "../../support/terraform/native-syntax";
+import { FASTER_TERRAFORM } from "../../support/terraform/terraform";
 import { withMarathon } from "../marathons";
 import { ENDPOINT, WITH_VOLUMES } from "./applications";
 import { importMarathon, StackJson, synthesize } from "./stacks";
@@ -95,8 +97,10 @@ function withoutMachines({ resource = {}, data = {}, locals = {}, output = {}, t
 }
 
 async function terraform(stack: string, ...args: string[]): Promise<string> {
+  overrideInNativeSyntax(join(folder, stack));
   const env = {
     ...terraformEnvironment(),
+    ...FASTER_TERRAFORM,
     MESOS_CONSTRUCTS_ACCEPT_LOSS: accepted,
     PATH: [folder, dirname(pythonPath()), process.env.PATH].join(":"),
   };

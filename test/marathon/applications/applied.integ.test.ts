@@ -13,6 +13,7 @@ import { FakeMarathon } from "../../fakes/marathon/fake-marathon";
 import { FakeAws } from "../../fakes/secrets/fake-aws";
 import { Synthesized } from "../../support/cluster";
 import { pythonPath } from "../../support/programs/pythons";
+import { FASTER_TERRAFORM } from "../../support/terraform/terraform";
 import { withMarathon } from "../marathons";
 import { ENDPOINT, Options, WEB } from "./applications";
 import { GroupOptions, largeGroup } from "./groups";
@@ -84,6 +85,7 @@ describe("Terraform", () => {
   const terraform = async (...args: string[]) => {
     const env = {
       ...terraformEnvironment(),
+      ...FASTER_TERRAFORM,
       ...aws.environment,
       PATH: [folder, dirname(pythonPath()), process.env.PATH].join(":"),
     };

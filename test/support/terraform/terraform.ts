@@ -97,7 +97,7 @@ export class Terraform {
     const prefix = this.namespace === undefined ? [] : ["nsenter", `--net=${this.namespace}`];
     const env = {
       ...this.aws.environment(terraformEnvironment(this.providers)),
-      ...LESS_TO_COLLECT,
+      ...FASTER_TERRAFORM,
       TF_DATA_DIR: join(installed, ".terraform"),
     };
     this.providerProcess ??= new ProviderProcess([...prefix, awsProviderProgram(installed, awsProvider)], env);
@@ -184,8 +184,14 @@ export interface ResourceChange {
   readonly change: Change;
 }
 
-/** Collects garbage less often than by default. Without any collection, the kernel's work for new memory would cost more than that saves. */
-export const LESS_TO_COLLECT = { GOGC: "400", GOMEMLIMIT: "1GiB" };
+/** Variables that save CPU time, and change no result. */
+export const FASTER_TERRAFORM = {
+  // Without any garbage collection, the kernel's work for new memory would cost more than that saves.
+  GOGC: "400",
+  GOMEMLIMIT: "1GiB",
+  // Otherwise, each start of a provider generates two certificates for its local socket.
+  TF_DISABLE_PLUGIN_TLS: "1",
+};
 
 function differing({ before, after, after_unknown: unknown }: Change): string[] {
   if (before === null || after === null) {

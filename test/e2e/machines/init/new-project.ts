@@ -7,7 +7,7 @@ import { CdkCli } from "../../../../scripts/demo-app/cdk-cli";
 import { terraformEnvironment } from "../../../../scripts/embedded-aws/terraform-environment";
 import { built } from "../../../support/package/build";
 import { README_NODE, withNode } from "../../../support/package/node-versions";
-import { LESS_TO_COLLECT } from "../../../support/terraform/terraform";
+import { FASTER_TERRAFORM } from "../../../support/terraform/terraform";
 import { copyPackages } from "./packages";
 
 /** With this variable, the project and its cluster stay in that folder, and the next run uses them again. */
@@ -22,7 +22,7 @@ export class NewProject {
   private readonly env = {
     ...terraformEnvironment(),
     ...new CdkCli(this.root).variables,
-    ...LESS_TO_COLLECT,
+    ...FASTER_TERRAFORM,
     PATH: [join(this.folder, "node_modules/.bin"), withNode(README_NODE).PATH].join(delimiter),
     XDG_CACHE_HOME: this.root,
     CI: "true",

@@ -11,7 +11,7 @@ import { describeMachines, Machine } from "../../../support/machine";
 import { localUp } from "../../../support/machine/local-up";
 import { mesosDebs } from "../../../support/machine/mesos-debs";
 import { Project } from "../../../support/projects/project";
-import { LESS_TO_COLLECT } from "../../../support/terraform/terraform";
+import { FASTER_TERRAFORM } from "../../../support/terraform/terraform";
 import { output } from "../../../support/tools";
 import { printFigure } from "../figures";
 import { Watcher, writeToZooKeeper, Written } from "../watchers";
@@ -83,7 +83,7 @@ describeMachines("mesos-constructs reconfigure", () => {
   }
 
   beforeAll(async () => {
-    Object.assign(project.environment, terraformEnvironment(), LESS_TO_COLLECT, cli.variables, {
+    Object.assign(project.environment, terraformEnvironment(), FASTER_TERRAFORM, cli.variables, {
       XDG_CACHE_HOME: cache,
       CI: "true",
     });

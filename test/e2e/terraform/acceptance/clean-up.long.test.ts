@@ -9,7 +9,7 @@ import { describeWithAws } from "../../../support/embedded-aws";
 import { eventually } from "../../../support/eventually";
 import { README_NODE, withNode } from "../../../support/package/node-versions";
 import { AcceptanceRun } from "../../../support/projects/acceptance";
-import { LESS_TO_COLLECT } from "../../../support/terraform/terraform";
+import { FASTER_TERRAFORM } from "../../../support/terraform/terraform";
 import { temporaryFolder } from "../../../support/tools";
 
 const ACCOUNT = "123456789012";
@@ -54,7 +54,7 @@ describeWithAws("scripts/acceptance in an account with a stranger's resources", 
     writeFileSync(join(folder, "session-manager-plugin"), "#!/bin/sh\n", { mode: 0o755 });
     env = {
       ...aws().environment(),
-      ...LESS_TO_COLLECT,
+      ...FASTER_TERRAFORM,
       PATH: [__dirname, folder, withNode(README_NODE).PATH].join(delimiter),
       REAL_AWS: join(folder, "aws"),
       FAKE_AWS: join(PROJECT, "scripts/embedded-aws/bin/aws"),
