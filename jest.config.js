@@ -1,9 +1,8 @@
 const { availableParallelism } = require("node:os");
+const SWC_OPTIONS = require("./scripts/test-runner/swc-options.json");
 const { filesOf, LEVELS, pathOf } = require("./test/levels");
 
 const RUNNER = "<rootDir>/scripts/test-runner";
-
-const typescript = { jsc: { target: "es2022", parser: { syntax: "typescript" } }, module: { type: "commonjs" } };
 
 /** @type {import("jest").Config} */
 module.exports = {
@@ -22,7 +21,7 @@ module.exports = {
     transform: {
       "/node_modules/(constructs|cdktf|@cdktf)/.*[.]js$": `${RUNNER}/load-once.js`,
       [`${__dirname}/(lib|cli)/.*[.]ts$`]: `${RUNNER}/load-once.js`,
-      "[.]ts$": ["@swc/jest", typescript],
+      "[.]ts$": ["@swc/jest", SWC_OPTIONS],
     },
   })),
 };

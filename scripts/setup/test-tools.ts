@@ -2,7 +2,9 @@ import { execFile, spawnSync } from "child_process";
 import { mkdirSync, symlinkSync } from "fs";
 import { delimiter, join } from "path";
 import { promisify } from "util";
+import { NEWEST_NODE, OLDEST_NODE, README_NODE } from "../../test/support/package/node-versions";
 import { pythonNamed } from "../../test/support/programs/pythons";
+import { providerFolder } from "../../test/support/terraform/terraform-providers";
 import { announce } from "../embedded-aws/activity";
 import { condaPackage } from "../embedded-aws/conda";
 import { makeOnce, PROJECT, WORK } from "../embedded-aws/folders";
@@ -43,6 +45,11 @@ export async function setUpLevel(level: string, { isWhole, installsPackages }: S
   // The Python of CentOS 7.
   if (pythonNamed("python2.7") === undefined) {
     process.env.PATH += `${delimiter}${join(condaPackage("python", "2.7"), "bin")}`;
+  }
+  // One core is idle until the file system is built.
+  if (isWhole) {
+    [OLDEST_NODE, README_NODE, NEWEST_NODE].forEach((version) => condaPackage("nodejs", version));
+    providerFolder();
   }
   await inBackground.catch(({ message, stdout }) => {
     throw new SetupError(`${message}${stdout}`);

@@ -4,6 +4,8 @@ const { availableParallelism } = require("node:os");
 const { join } = require("node:path");
 const { parseArgs } = require("node:util");
 const { filesOf, pathOf } = require("../../test/levels");
+const { NEWEST_NODE } = require("../../test/support/package/node-versions");
+const { condaPackage } = require("../embedded-aws/conda");
 const { setUpLevel } = require("../setup/test-tools");
 const { clearCpuLog, CPU_LOG } = require("./cpu-log");
 const { select } = require("./selection");
@@ -25,14 +27,17 @@ async function main() {
   }
   const begun = Number(process.env.TESTS_BEGUN) * 1000;
   const run = new TestRun(join(__dirname, "../.."));
+  const installsPackages = values.all === true || values.ci === true;
   const ends = [];
   clearCpuLog();
   for (const { level, files } of stages) {
-    await setUpLevel(level, { isWhole: positionals.length === 0, installsPackages: values.all === true || values.ci === true });
+    await setUpLevel(level, { isWhole: positionals.length === 0, installsPackages });
+    // The newest Node.js is faster. The other levels keep testing the library, and measuring it, in the installed one.
+    run.node = installsPackages && level === "ci" ? join(condaPackage("nodejs", NEWEST_NODE), "bin/node") : process.execPath;
     const args = [
       `--selectProjects=${level}`,
       `--maxWorkers=${availableParallelism() * WORKERS_PER_CORE[level]}`,
-      // cdktf keeps every token, and with it every stack. Without restarts, a worker grows to gigabytes.
+      // Restarts a worker that still holds much memory after a file.
       ...(files.length > 1 ? ["--workerIdleMemoryLimit=1GB"] : []),
       ...(values.shard === undefined ? [] : [`--shard=${values.shard}`]),
       // Jest's summary repeats every path that it gets, so a whole level runs without paths.

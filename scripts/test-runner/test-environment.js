@@ -4,11 +4,16 @@ const { join, relative } = require("node:path");
 const { TestEnvironment } = require("jest-environment-node");
 const { cpuSeconds, logCpu } = require("./cpu-log");
 const { recordOutputFolders, removeOutputFolders } = require("./output-folders");
+const { checkpointTokens } = require("./token-checkpoint");
 
 const packages = join(__dirname, "../..", "node_modules");
 
 // No apply of a test may ask a real vendor. test/support/terraform/early-check.ts turns the check on, with simulated vendors.
 process.env.MESOS_CONSTRUCTS_EARLY_CHECK = "off";
+
+// Jest may run in a newer Node.js (see main.js). The programs that tests start get the installed one, unless they ask for jest's.
+process.env.NODE_OF_JEST = process.execPath;
+process.execPath = process.env.INSTALLED_NODE ?? process.execPath;
 
 // Fake servers share the event loop with their clients. After a long synthesis, the overdue timer of an idle connection would
 // close it just as the client sends its next request. So only clients close idle connections.
@@ -24,9 +29,7 @@ function prepare() {
     return;
   }
   isPrepared = true;
-  require("tsx/cjs");
-  // Jest formats stack traces itself, so Node.js would parse and keep the source maps of a thousand files in vain.
-  process.setSourceMapsEnabled(false);
+  require("./require-typescript");
   // Each token and construct records a stack trace. That takes a third of a test's time, and no test reads the traces.
   for (const file of ["cdktf/lib/tokens/private/stack-trace", "constructs/lib/private/stack-trace"]) {
     require(join(packages, file)).captureStackTrace = () => [];
@@ -38,6 +41,7 @@ function prepare() {
 
 module.exports = class extends TestEnvironment {
   #testFile;
+  #dropTokens;
   #cpuBefore = cpuSeconds();
   #cpuOfMachines = 0;
   #begun = Date.now();
@@ -46,6 +50,7 @@ module.exports = class extends TestEnvironment {
     super(config, context);
     this.#testFile = relative(config.projectConfig.rootDir, context.testPath);
     prepare();
+    this.#dropTokens = checkpointTokens();
     // load-once.js uses it.
     this.global.requireOnce = require;
     // `Bench` uses it.
@@ -55,6 +60,7 @@ module.exports = class extends TestEnvironment {
   async teardown() {
     logCpu(this.#testFile, cpuSeconds() - this.#cpuBefore, this.#cpuOfMachines, (Date.now() - this.#begun) / 1000);
     removeOutputFolders();
+    this.#dropTokens();
     await super.teardown();
   }
 };

@@ -32,6 +32,8 @@ class TestRun {
   #repeated = [];
   /** @type {string[]} A line for each run of jest. */
   times = [];
+  /** The path of the Node.js that runs jest. */
+  node = process.execPath;
 
   /**
    * @param {string} root the project's folder
@@ -77,8 +79,12 @@ class TestRun {
     const file = join(this.root, ".work", `jest-${process.pid}.json`);
     mkdirSync(join(this.root, ".work"), { recursive: true });
     const begun = Date.now();
-    const options = { cwd: this.root, stdio: this.stdio };
-    const { status } = spawnSync("node_modules/.bin/jest", ["--ci", "--json", `--outputFile=${file}`, ...args], options);
+    const options = { cwd: this.root, stdio: this.stdio, env: { ...process.env, INSTALLED_NODE: process.execPath } };
+    const { status } = spawnSync(
+      this.node,
+      ["node_modules/.bin/jest", "--ci", "--json", `--outputFile=${file}`, ...args],
+      options,
+    );
     this.times.push(`${minutes(Date.now() - begun).padStart(6)}  ${title}`);
     const results = existsSync(file) ? resultsOf(JSON.parse(readFileSync(file, "utf8")), this.root) : [];
     rmSync(file, { force: true });

@@ -5,7 +5,7 @@ import { SCRIPTS } from "./story/scripts";
 const SAMPLE = "1-35";
 
 // The simulation replaces the clock and the child processes of its whole process.
-const SIMULATE = "node -r tsx/cjs test/simulation/main.ts";
+const SIMULATE = "node -r ./scripts/test-runner/require-typescript test/simulation/main.ts";
 
 test("no seed of the sample breaks a rule", () => {
   expectToPass(SIMULATE, { SEEDS: process.env.SEEDS ?? SAMPLE });

@@ -1,0 +1,13 @@
+/** cdktf keeps every token, and with it every stack. Each garbage collection would traverse the stacks of all earlier test files. */
+
+/** @returns {() => void} a function that drops the tokens that were created after this call */
+function checkpointTokens() {
+  const tokens = require("cdktf/lib/tokens/private/token-map").TokenMap.instance();
+  const [strings, numbers] = [[...tokens.stringTokenMap], [...tokens.numberTokenMap]];
+  return () => {
+    tokens.stringTokenMap = new Map(strings);
+    tokens.numberTokenMap = new Map(numbers);
+  };
+}
+
+module.exports = { checkpointTokens };
