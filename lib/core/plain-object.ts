@@ -7,13 +7,16 @@ export function isPlainObject(value: unknown): value is Record<string, unknown> 
   return prototype === null || Object.getPrototypeOf(prototype) === null;
 }
 
-/** Copies a JSON value, and converts each text in it. As in JSON, the copy has no properties that are `undefined`. */
+/** Copies a JSON value, and converts each string in it. As in JSON, the copy has no properties that are `undefined`. */
 export function mapTexts<Result = unknown>(value: unknown, convert: (text: string) => unknown): Result {
   if (typeof value === "string") {
     return convert(value) as Result;
   }
   if (typeof value !== "object" || value === null) {
     return value as Result;
+  }
+  if ("toJSON" in value && typeof value.toJSON === "function") {
+    return mapTexts(value.toJSON(), convert);
   }
   if (Array.isArray(value)) {
     return value.map((item) => mapTexts(item ?? null, convert)) as Result;

@@ -64,7 +64,7 @@ export function provisioners(
     const whole = script();
     const compressed = `base64gzip(${quotedTemplate(textOf(whole), whole.references).slice(0, -1)}${ONLY_IN_APPLY}")`;
     const program = scope === undefined ? RUN_COMMAND : sharedText(scope, RUN_COMMAND);
-    // Preparing only collects the references, which both forms share, so it need not compress the script.
+    // Preparing only collects the references, which both forms share, so it skips the size check, which runs gzip.
     return context.preparing || fitsOneVariable(whole)
       ? {
           ...settings(),

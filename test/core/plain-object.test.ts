@@ -22,6 +22,10 @@ describe("mapTexts", () => {
     expect(Object.entries(copy)).toEqual([["list", [null]]]);
   });
 
+  test("converts what toJSON() returns", () => {
+    expect(mapTexts([{ toJSON: () => "lazy" }, { toJSON: "data" }], marked)).toEqual(["<lazy>", { toJSON: "<data>" }]);
+  });
+
   test("does not convert a result again", () => {
     expect(mapTexts(['{"a":"1"}'], (text) => JSON.parse(text))).toEqual([{ a: "1" }]);
   });

@@ -1,13 +1,10 @@
 import { SynthesizedCluster, SynthesizedMachine } from "../../../lib/testing";
-import { Synthesized } from "../cluster";
 import { SCENARIOS } from "../scenarios";
 
 /** Every machine of the golden scenarios, labeled with its scenario and name. */
 export function goldenMachines(): ReadonlyArray<readonly [string, SynthesizedMachine]> {
   return Object.entries(SCENARIOS).flatMap(([scenario, stack]) =>
-    SynthesizedCluster.fromJson(JSON.stringify(Synthesized.of(stack()).json)).machines.map(
-      (machine) => [`${scenario}/${machine.name}`, machine] as const,
-    ),
+    SynthesizedCluster.fromStack(stack()).machines.map((machine) => [`${scenario}/${machine.name}`, machine] as const),
   );
 }
 
