@@ -41,7 +41,9 @@ jobs:
       - uses: ./.github/actions/tools
       - run: npm ci
       - name: Simulate 10,000 new seeds
-        run: SEEDS="${GITHUB_RUN_NUMBER}0000-${GITHUB_RUN_NUMBER}9999" node -r tsx/cjs test/simulation/main.ts
+        run:
+          SEEDS="${GITHUB_RUN_NUMBER}0000-${GITHUB_RUN_NUMBER}9999" node -r ./scripts/test-runner/require-typescript
+          test/simulation/main.ts
 
   vendors:
     needs: tests

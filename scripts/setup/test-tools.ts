@@ -46,7 +46,7 @@ export async function setUpLevel(level: string, { isWhole, installsPackages }: S
   if (pythonNamed("python2.7") === undefined) {
     process.env.PATH += `${delimiter}${join(condaPackage("python", "2.7"), "bin")}`;
   }
-  // One core is idle until the file system is built.
+  // Install these now, because building the file system leaves one core idle.
   if (isWhole) {
     [OLDEST_NODE, README_NODE, NEWEST_NODE].forEach((version) => condaPackage("nodejs", version));
     providerFolder();

@@ -19,7 +19,7 @@ function compiled(filename) {
     .digest("hex");
   const cached = join(CACHE, key);
   if (!existsSync(cached)) {
-    // Another process may be reading the file, so it appears at once.
+    // Write atomically, because another process may read the file.
     const draft = `${cached}.${process.pid}`;
     writeFileSync(draft, transformSync(source, { ...SWC_OPTIONS, filename }).code);
     renameSync(draft, cached);

@@ -12,7 +12,8 @@ const packages = join(__dirname, "../..", "node_modules");
 process.env.MESOS_CONSTRUCTS_EARLY_CHECK = "off";
 
 // Jest may run in a newer Node.js (see main.js). The programs that tests start get the installed one, unless they ask for jest's.
-process.env.NODE_OF_JEST = process.execPath;
+// `process.version` stays that of jest.
+process.env.JEST_NODE_PATH = process.execPath;
 process.execPath = process.env.INSTALLED_NODE ?? process.execPath;
 
 // Fake servers share the event loop with their clients. After a long synthesis, the overdue timer of an idle connection would

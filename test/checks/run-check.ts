@@ -1,11 +1,11 @@
 import { spawnSync } from "child_process";
 import { dirname } from "path";
 import { PROJECT } from "../../scripts/embedded-aws/folders";
-import { NODE_OF_JEST } from "../support/package/node-versions";
+import { JEST_NODE_PATH } from "../support/package/node-versions";
 
 /** Runs a command in the project's folder, with the same Node.js as jest. If it fails, the test fails with its output. */
 export function expectToPass(command: string, env: NodeJS.ProcessEnv = {}): void {
-  const folders = [`${PROJECT}/node_modules/.bin`, dirname(NODE_OF_JEST), process.env.PATH];
+  const folders = [`${PROJECT}/node_modules/.bin`, dirname(JEST_NODE_PATH), process.env.PATH];
   const variables = { ...process.env, PATH: folders.join(":"), ...env };
   const { status, stdout } = spawnSync(`${command} 2>&1`, {
     cwd: PROJECT,

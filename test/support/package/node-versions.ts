@@ -8,8 +8,8 @@ export const NEWEST_NODE = "26.10.0";
 /** The version that the README names. */
 export const README_NODE = "22.19.0";
 
-/** The path of the Node.js that runs jest. In CI, it is faster than `process.execPath` for programs that compute for a long time. */
-export const NODE_OF_JEST = process.env.NODE_OF_JEST ?? process.execPath;
+/** The Node.js that runs jest. In the level `ci`, it computes faster than the installed one, but takes longer to start. */
+export const JEST_NODE_PATH = process.env.JEST_NODE_PATH ?? process.execPath;
 
 /** Variables that select a version of Node.js, with its npm. */
 export function withNode(version: string): NodeJS.ProcessEnv {

@@ -85,6 +85,7 @@ function contentsOf(stack: TerraformStack): Record<string, string[]> {
   const { json } = Synthesized.of(stack);
   const { resource = {} } = json;
   const hasMachines = "aws_instance" in resource || "null_resource" in resource;
+  // `fromStack()` would synthesize again. It would also run the aspects, which change no machine.
   const { machines = [], edges = [] } = hasMachines ? SynthesizedCluster.fromJson(JSON.stringify(json)) : {};
   const resources = Object.entries(resource).flatMap(([type, byName]) =>
     Object.values(byName).map((block) => `${type}${"for_each" in block ? " (for_each)" : ""}`),

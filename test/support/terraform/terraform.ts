@@ -186,7 +186,7 @@ export interface ResourceChange {
 
 /** Variables that save CPU time, and change no result. */
 export const FASTER_TERRAFORM = {
-  // Without any garbage collection, the kernel's work for new memory would cost more than that saves.
+  // Collects garbage less often. Without any collection, the kernel's work for new memory would cost more than that saves.
   GOGC: "400",
   GOMEMLIMIT: "1GiB",
   // Otherwise, each start of a provider generates two certificates for its local socket.
