@@ -31,13 +31,18 @@ export async function emulatorArguments(
   options: readonly string[],
   command: readonly string[],
 ): Promise<string[]> {
-  const files = readdirSync(EMULATOR, { recursive: true, encoding: "utf8" })
-    .filter((path) => !/^bin|__pycache__/.test(path) && statSync(join(EMULATOR, path)).isFile())
-    .sort();
-  const image = await build(engine, "emulator", DEBIAN, files);
+  const image = await emulatorImage(engine);
   // This is the highest limit of Linux. Docker ignores -1, and all machines would share systemd's limit for one service.
   const isolation = ["--privileged", "--init=false", "--cgroupns=private", "--pids-limit=4194304", ...engine.limits];
   return ["run", ...isolation, ...options, image, "bash", "/emulator/machines/start.sh", ...command];
+}
+
+/** The image of the container that runs the machines and the emulated AWS. */
+export function emulatorImage(engine: Engine): Promise<string> {
+  const files = readdirSync(EMULATOR, { recursive: true, encoding: "utf8" })
+    .filter((path) => !/^bin|__pycache__/.test(path) && statSync(join(EMULATOR, path)).isFile())
+    .sort();
+  return build(engine, "emulator", DEBIAN, files);
 }
 
 /**
