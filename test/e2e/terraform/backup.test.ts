@@ -1,11 +1,9 @@
-import { join } from "path";
 import { Duration, MachineImage, ZooKeeperEnsemble, ZooKeeperEnsembleProps } from "../../../lib";
-import { terraformEnvironment } from "../../../scripts/embedded-aws/terraform-environment";
 import { newNetwork } from "../../support/cluster";
 import { callEc2, describeWithAws } from "../../support/embedded-aws";
 import { Project } from "../../support/projects/project";
-import { FASTER_TERRAFORM, Terraform } from "../../support/terraform/terraform";
-import { providerFolder } from "../../support/terraform/terraform-providers";
+import { useRealTerraform } from "../../support/projects/real-terraform";
+import { Terraform } from "../../support/terraform/terraform";
 
 describeWithAws("a running ensemble", (aws) => {
   let project: Project;
@@ -40,17 +38,7 @@ describeWithAws("a running ensemble", (aws) => {
 
   beforeAll(async () => {
     project = new Project();
-    project.useAws(aws());
-    const { TERRAFORM_BINARY_NAME, TF_CLI_CONFIG_FILE } = terraformEnvironment();
-    const settings = {
-      TERRAFORM_BINARY_NAME,
-      TF_CLI_CONFIG_FILE,
-      ...FASTER_TERRAFORM,
-      TF_DATA_DIR: join(providerFolder(), ".terraform"),
-      CHECKPOINT_DISABLE: "1",
-    };
-    Object.assign(project.environment, settings);
-    terraform = new Terraform(join(project.folder, "cdktf.out/stacks/mesos"), aws());
+    terraform = useRealTerraform(project, aws());
     write({});
     expect(await terraform.apply()).not.toContain("Warning");
   });

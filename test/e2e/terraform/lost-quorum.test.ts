@@ -1,11 +1,9 @@
-import { join } from "path";
 import { ZooKeeperEnsemble } from "../../../lib";
-import { terraformEnvironment } from "../../../scripts/embedded-aws/terraform-environment";
 import { newNetwork } from "../../support/cluster";
 import { callEc2, describeWithAws } from "../../support/embedded-aws";
 import { Project } from "../../support/projects/project";
-import { FASTER_TERRAFORM, Terraform } from "../../support/terraform/terraform";
-import { providerFolder } from "../../support/terraform/terraform-providers";
+import { useRealTerraform } from "../../support/projects/real-terraform";
+import { Terraform } from "../../support/terraform/terraform";
 
 describeWithAws("an ensemble that has lost two of three volumes", (aws) => {
   let project: Project;
@@ -17,16 +15,7 @@ describeWithAws("an ensemble that has lost two of three volumes", (aws) => {
 
   beforeAll(async () => {
     project = new Project();
-    project.useAws(aws());
-    const { TERRAFORM_BINARY_NAME, TF_CLI_CONFIG_FILE } = terraformEnvironment();
-    const TF_DATA_DIR = join(providerFolder(), ".terraform");
-    Object.assign(project.environment, FASTER_TERRAFORM, {
-      TERRAFORM_BINARY_NAME,
-      TF_CLI_CONFIG_FILE,
-      TF_DATA_DIR,
-      CHECKPOINT_DISABLE: "1",
-    });
-    terraform = new Terraform(join(project.folder, "cdktf.out/stacks/mesos"), aws());
+    terraform = useRealTerraform(project, aws());
     terraform.write(
       project.synthesize((scope) => {
         const network = newNetwork(scope, { availabilityZones: ["eu-west-1a"] });
