@@ -27,6 +27,7 @@ export const WARNING_IDS = [
   "database-without-volume",
   "dcos-address",
   "default-name-too-long",
+  "dependency-starts-wrong-job",
   "dependency-without-connection",
   "different-aws-credentials",
   "discontinued-repository",

@@ -19,7 +19,7 @@ import { deployWithSecrets, warnWithoutSecretStore } from "../../workloads/secre
 import type { IMetronomeService } from "../metronome-service";
 import { JobDependencies } from "./dependents";
 import { CATALOGUE } from "./job-catalogue";
-import { checkGpus, checkTasks, describeTasks, warnAboutSchedule } from "./job-checks";
+import { checkGpus, checkTasks, describeTasks, warnAboutDependencies, warnAboutSchedule } from "./job-checks";
 import { readJob } from "./job-file";
 import { checkJobMaps, resolveJob } from "./job-model";
 import { MetronomeJobOptions } from "./job-options";
@@ -187,6 +187,7 @@ export class MetronomeJob extends Construct implements IMetronomeJob {
     this.jobId = jobId;
     checkGpus(this, api, props);
     warnAboutSchedule(this, schedule);
+    warnAboutDependencies(this, jobIds);
 
     const seconds = wholeSeconds(path, "timeout", props.timeout) ?? DEFAULT_SECONDS;
     const shown = () => {

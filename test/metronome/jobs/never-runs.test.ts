@@ -1,4 +1,4 @@
-import { MetronomeConstraint } from "../../../lib";
+import { MetronomeConstraint, MetronomeJob } from "../../../lib";
 import { resolveJob } from "../../../lib/metronome/jobs/job-model";
 import { warnings } from "../../support/cluster";
 import { job } from "./jobs";
@@ -53,4 +53,13 @@ test("only warns after the last year of a schedule, so that its stack can still 
   expect(warnings(job({ ...JOB, schedule: { id: "old", cron: "0 3 * * * 2020" } }).stack).join()).toContain(
     "has no run in the future",
   );
+});
+
+test("warns that Metronome can start a different job instead of a dependent one", () => {
+  const { stack, metronome, job: first } = job(JOB);
+  const found = () => warnings(stack).filter((text) => text.includes("Metronome 0.6.70 starts that job instead"));
+  expect(found()).toEqual([]);
+
+  new MetronomeJob(stack, "Second", { metronome, id: "second", cmd: "run-it", dependencies: [first] });
+  expect(found()).toEqual([expect.stringMatching(/dependencies \(job\) .*restart metronome/)]);
 });
