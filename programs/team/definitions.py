@@ -136,7 +136,8 @@ def job_rule(share):
         "id": job_id_rule(share),
         "description": any_text,
         "labels": LABELS,
-        "dependencies": list_of(object_with({"id": job_id_rule(share)}, required=["id"])),
+        # Instead of a dependent job, Metronome 0.6.70 starts the job that was updated last, which can be outside the share.
+        "dependencies": NO_ITEMS,
         "run": object_with(run, required=["docker", "networks"]),
     }
     return object_with(rules, required=["id", "run"])

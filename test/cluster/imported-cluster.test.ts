@@ -63,6 +63,14 @@ describe("an imported cluster", () => {
     expect(() => web.connections.allowToCidr("10.0.0.0/8", mesos.Port.tcp(5432), "database")).toThrow("ask the platform");
   });
 
+  test("refuses dependencies between jobs, with which Metronome could start a job of another team", () => {
+    const { cluster } = imported();
+    const first = cluster.addJob("First", { image: "a:1" });
+    expect(() => cluster.addJob("Second", { image: "a:1", dependencies: [first] })).toThrow(
+      /dependencies is not available to a team.*in one job/,
+    );
+  });
+
   test("requires literal names and a provider", () => {
     const stack = new TerraformStack(Testing.app(), "shop");
     const clusterName = new TerraformVariable(stack, "name", {}).stringValue;

@@ -19,7 +19,7 @@ const HOST_VARIABLES = ["LD_PRELOAD", "PATH", "HOME", "BASH_ENV", "DOCKER_CONFIG
 
 /** The first matching place decides. A value at any other place is an escape. */
 const PLACES: ReadonlyArray<readonly [RegExp, (value: string, path: string) => boolean]> = [
-  [/^\/(id|dependencies\/\*(\/id)?)$/, isOwnId],
+  [/^\/(id|dependencies\/\*)$/, isOwnId],
   [/^\/env\/AWS_CONTAINER_CREDENTIALS_RELATIVE_URI$/, (value) => value === "/aws_iam_role"],
   [new RegExp(`^/env/(${HOST_VARIABLES.join("|")}|AWS_CONTAINER_\\w+)($|[/=])`), () => false],
   [/^\/env\/[^/]+\/fromParameter$/, (value) => posix.normalize(value).startsWith("/apps/shop/")],

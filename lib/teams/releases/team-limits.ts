@@ -13,6 +13,7 @@ const FIXES: Readonly<Record<string, string | undefined>> = {
   secrets: "use secretEnv",
   fetch: "put the files into the image",
   artifacts: "put the files into the image",
+  dependencies: "run the steps in one job, because Metronome can start another team's job instead of a dependent one",
   user: "set USER in the image",
   readinessChecks: "use healthCheckPath",
   "healthChecks.port": "use portIndex",
@@ -56,21 +57,16 @@ export function checkTeamApplication(path: string, team: string, props: TeamAppl
 }
 
 export function checkTeamJob(path: string, team: string, props: TeamJobProps): void {
-  const { id, docker, dependencies = [] } = props;
+  const { id, docker } = props;
   const features = {
     ...commonFeatures(props),
-    ...pick(props, "artifacts", "volumes"),
+    ...pick(props, "artifacts", "dependencies", "volumes"),
     "docker.parameters": docker?.parameters,
     "docker.privileged": docker?.privileged,
   };
 
   report(path, [
     ...foreignIds("id", `${team}.`, [id]),
-    ...foreignIds(
-      "the ID of a dependency",
-      `${team}.`,
-      dependencies.map(({ jobId }) => jobId),
-    ),
     ...containerErrors(props, docker !== undefined),
     ...timeoutErrors(props),
     ...unavailable(features, "addJob()"),
