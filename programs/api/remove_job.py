@@ -46,6 +46,8 @@ def try_to_remove(client, job, dependents):
     step, job_id = client.step, job["id"]
     # If runs overlap, there is no moment without one until nothing starts new runs.
     remove_schedules(client, job)
+    # In Metronome 0.6.70, a deleted job's dependencies stay active, and can start the most recently updated job.
+    remove_dependencies(client, job)
     stops = "true" if step.config["stopCurrentJobRuns"] else "false"
     status, response = client.call("DELETE", "/v1/jobs/%s?stopCurrentJobRuns=%s" % (job_id, stops))
     if status in (200, 404):
@@ -53,7 +55,6 @@ def try_to_remove(client, job, dependents):
     reason = client.error_text(status, response)
     if status != 409:
         step.fail("Metronome refused to remove %s: %s" % (job_id, reason))
-    remove_dependencies(client, job)
     # Terraform updates the dependents only after this removal, which Metronome refuses until then.
     for name in dependents:
         dependent = read_job(client, name)

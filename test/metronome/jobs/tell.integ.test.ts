@@ -280,6 +280,15 @@ describe.each(PYTHONS)("with %s, the removal of a job", (python) => {
     expect(metronome.writes).not.toContain("PUT /v1/jobs/theirs");
   });
 
+  test("clears its dependencies first, because they would outlive it and start other jobs", async () => {
+    const before = metronome.writes.length;
+    expect(await removeFromStack("child")).toMatchObject({
+      status: 0,
+      stdout: expect.stringContaining("child no longer depends on vegeta, other"),
+    });
+    expect(metronome.writes.slice(before)).toEqual(["PUT /v1/jobs/child", expect.stringContaining("DELETE /v1/jobs/child")]);
+  });
+
   test("ends overlapping runs that its dependencies start", async () => {
     metronome.activeRuns = 3;
     expect(await removeFromStack("child")).toMatchObject({ status: 0, stderr: "" });
