@@ -97,7 +97,7 @@ def rules_by_action(share):
         "remove-application": dict(application, retain=boolean, ifLeft=any_text),
         "run-command": dict(application, command=list_of(any_text, least=1), suffix=suffix),
         "deploy-job": dict(job, job=job_rule(share), schedule=SCHEDULE, taskRole=task_role_rule(share)),
-        "remove-job": dict(job, retain=boolean, ifLeft=any_text, stopCurrentJobRuns=boolean, dependents=list_of(job["id"])),
+        "remove-job": dict(job, retain=boolean, ifLeft=any_text, stopCurrentJobRuns=boolean),
         "run-job": job,
     }
 

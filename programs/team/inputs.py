@@ -4,7 +4,7 @@ import copy
 
 from programs.api.aliases import Json
 
-COPIED_OPTIONS = ("id", "seconds", "maxSeconds", "path", "ifLeft", "rollback", "schedule", "dependents")
+COPIED_OPTIONS = ("id", "seconds", "maxSeconds", "path", "ifLeft", "rollback", "schedule")
 
 
 def add_needs(share, asked, task, docker):

@@ -35,7 +35,7 @@ const REFUSED: ReadonlyArray<readonly [object | string, string]> = [
   [jobRequest({}, { schedule: { id: "../../blog" } }), "schedule.id must be"],
   ...["remove-application", "run-command"].map((action) => [{ action, id: "/blog/api", seconds: 1 }, "id must be"] as const),
   ...["remove-job", "run-job"].map((action) => [{ action, id: "shopx.a", seconds: 1 }, "id must be"] as const),
-  [{ action: "remove-job", id: "shop.a", seconds: 1, dependents: ["blog.a"] }, "dependents[0] must be"],
+  [{ action: "remove-job", id: "shop.a", seconds: 1, dependents: ["blog.a"] }, "dependents is not available"],
   [{ action: ["probe"] }, "action must be"],
   ['{"action": "probe", "action": "probe"}', "action must occur only once"],
   ["[".repeat(100_000), "at most 10 levels"],

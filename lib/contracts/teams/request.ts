@@ -73,8 +73,6 @@ export interface RemoveApplication extends Removal {
 export interface RemoveJob extends Removal {
   readonly action: "remove-job";
   readonly stopCurrentJobRuns?: boolean;
-  /** The jobs that depended on it in the last apply. */
-  readonly dependents?: readonly string[];
 }
 
 /** Runs a command once in the container of a deployed application. It is stopped after `seconds`. */

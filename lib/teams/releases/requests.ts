@@ -39,7 +39,7 @@ export const JOB_REQUESTS: Requests = {
   },
 
   remove({ id, seconds, removal }) {
-    const { stopCurrentJobRuns, dependents } = removal.input as Pick<RemoveJob, "stopCurrentJobRuns" | "dependents">;
-    return { action: "remove-job", id, seconds, stopCurrentJobRuns, dependents };
+    const { stopCurrentJobRuns } = removal.input as Pick<RemoveJob, "stopCurrentJobRuns">;
+    return { action: "remove-job", id, seconds, stopCurrentJobRuns };
   },
 };
