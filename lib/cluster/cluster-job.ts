@@ -33,7 +33,8 @@ export interface ClusterJobOptions extends MetronomeJobSettings, MetronomeDeploy
   readonly forcePullImage?: boolean;
 
   /**
-   * Jobs whose successful runs start this job.
+   * Jobs whose successful runs start this job. After any job changes, Metronome can start the wrong job until it restarts, so a
+   * team cannot use this.
    *
    * @default - none; the job runs by its schedule, or on request
    */

@@ -46,8 +46,8 @@ export function warnAboutDependencies(job: Construct, jobIds: readonly string[])
     warn(
       job,
       "dependency-starts-wrong-job",
-      `dependencies (${jobIds.join(", ")}) are unreliable: after a different job is updated, Metronome 0.6.70 starts that job instead of this one. ` +
-        `Run the steps in one job, or run \`${COMMAND} restart metronome\` after each update of a job`,
+      "when the dependencies succeed, Metronome 0.6.70 can start the most recently updated job instead of this one; " +
+        `combine the commands in one job, or run \`${COMMAND} restart metronome\` after you change or remove any job`,
     );
   }
 }

@@ -78,7 +78,7 @@ export interface MetronomeDeploymentSettings {
 
   /**
    * Resources, data sources, modules, or `ready` of components that Terraform completes before the deployment. If one is in a different stack, that
-   * stack is deployed first. To order the runs of jobs, use `dependencies` instead.
+   * stack is deployed first. It does not order the runs of jobs.
    *
    * @default - the deployment waits only for the service and the agents
    */
@@ -96,7 +96,7 @@ export interface MetronomeDeploymentSettings {
 export interface MetronomeJobProps extends MetronomeJobOptions, MetronomeDeploymentOptions {
   /**
    * Jobs that must succeed before each run of this job. Excludes `schedule`. Since Metronome 0.6.70. To wait for a Terraform
-   * resource, such as a database, use `dependsOn` instead.
+   * resource, such as a database, use `dependsOn` instead. After any job changes, Metronome can start the wrong job until it restarts.
    *
    * @default - none; the job runs by its schedule, or on request
    */

@@ -57,9 +57,9 @@ test("only warns after the last year of a schedule, so that its stack can still 
 
 test("warns that Metronome can start a different job instead of a dependent one", () => {
   const { stack, metronome, job: first } = job(JOB);
-  const found = () => warnings(stack).filter((text) => text.includes("Metronome 0.6.70 starts that job instead"));
+  const found = () => warnings(stack).filter((text) => text.includes("updated job instead of this one"));
   expect(found()).toEqual([]);
 
   new MetronomeJob(stack, "Second", { metronome, id: "second", cmd: "run-it", dependencies: [first] });
-  expect(found()).toEqual([expect.stringMatching(/dependencies \(job\) .*restart metronome/)]);
+  expect(found()).toEqual([expect.stringContaining("restart metronome")]);
 });
