@@ -33,8 +33,8 @@ export interface ClusterJobOptions extends MetronomeJobSettings, MetronomeDeploy
   readonly forcePullImage?: boolean;
 
   /**
-   * Jobs whose successful runs start this job. After any job changes, Metronome can start the wrong job until it restarts, so a
-   * team cannot use this.
+   * Jobs whose successful runs start this job. After a change to any job, the wrong job can start until you restart Metronome.
+   * A team's job therefore cannot have dependencies.
    *
    * @default - none; the job runs by its schedule, or on request
    */

@@ -78,7 +78,7 @@ export interface MetronomeDeploymentSettings {
 
   /**
    * Resources, data sources, modules, or `ready` of components that Terraform completes before the deployment. If one is in a different stack, that
-   * stack is deployed first. It does not order the runs of jobs.
+   * stack is deployed first. This property does not order the runs of jobs.
    *
    * @default - the deployment waits only for the service and the agents
    */
@@ -96,7 +96,8 @@ export interface MetronomeDeploymentSettings {
 export interface MetronomeJobProps extends MetronomeJobOptions, MetronomeDeploymentOptions {
   /**
    * Jobs that must succeed before each run of this job. Excludes `schedule`. Since Metronome 0.6.70. To wait for a Terraform
-   * resource, such as a database, use `dependsOn` instead. After any job changes, Metronome can start the wrong job until it restarts.
+   * resource, such as a database, use `dependsOn` instead. After a change to any job, the wrong job can start until you restart
+   * Metronome.
    *
    * @default - none; the job runs by its schedule, or on request
    */
