@@ -26,11 +26,12 @@ def remove_schedules(client, job):
 
 
 def remove_dependencies(client, job, only=None):
-    # type: (FrameworkClient, Json, Optional[str]) -> None
+    # type: (FrameworkClient, Json, Optional[str]) -> bool
+    """Removes all dependencies of the job, or `only` one. Returns False if Metronome refuses."""
     old = job.get("dependencies") or []
     kept = [item for item in old if only and item["id"] != only]
     if kept == old:
-        return
+        return True
     fields = {name: job[name] for name in ("id", "description", "labels", "run") if name in job}
     status, _ = client.call("PUT", "/v1/jobs/" + job["id"], dict(fields, dependencies=kept))
     if status == 200:
@@ -38,6 +39,7 @@ def remove_dependencies(client, job, only=None):
     else:
         # An error's text could quote the job's secrets.
         client.step.log_once("cannot change the dependencies of %s (HTTP %d)" % (job["id"], status))
+    return status == 200
 
 
 def try_to_remove(client, job, dependents):
@@ -47,10 +49,12 @@ def try_to_remove(client, job, dependents):
     # If runs overlap, there is no moment without one until nothing starts new runs.
     remove_schedules(client, job)
     # In Metronome 0.6.70, a deleted job's dependencies stay active, and can start the most recently updated job.
-    remove_dependencies(client, job)
+    is_cleared = remove_dependencies(client, job)
     stops = "true" if step.config["stopCurrentJobRuns"] else "false"
     status, response = client.call("DELETE", "/v1/jobs/%s?stopCurrentJobRuns=%s" % (job_id, stops))
     if status in (200, 404):
+        if not is_cleared:
+            log("warning: the dependencies of %s can still start other jobs; restart Metronome" % job_id)
         return None
     reason = client.error_text(status, response)
     if status != 409:

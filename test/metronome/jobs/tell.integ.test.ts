@@ -289,6 +289,24 @@ describe.each(PYTHONS)("with %s, the removal of a job", (python) => {
     expect(metronome.writes.slice(before)).toEqual(["PUT /v1/jobs/child", expect.stringContaining("DELETE /v1/jobs/child")]);
   });
 
+  test.each([
+    ["asks for a restart if Metronome refuses to clear its dependencies", true],
+    ["asks for no restart if its dependencies are cleared", false],
+  ])("%s", async (_name, refusesUpdates) => {
+    metronome.hook = (method, _path, response) => {
+      const isRefused = refusesUpdates && method === "PUT";
+      if (isRefused) {
+        response.writeHead(422).end("{}");
+      }
+      return isRefused;
+    };
+    const { status, stdout } = await removeFromStack("child");
+
+    expect(status).toBe(0);
+    expect(metronome.jobs.has("child")).toBe(false);
+    expect(stdout.includes("the dependencies of child can still start other jobs; restart Metronome")).toBe(refusesUpdates);
+  });
+
   test("ends overlapping runs that its dependencies start", async () => {
     metronome.activeRuns = 3;
     expect(await removeFromStack("child")).toMatchObject({ status: 0, stderr: "" });
