@@ -49,12 +49,15 @@ def try_to_remove(client, job, dependents):
     # If runs overlap, there is no moment without one until nothing starts new runs.
     remove_schedules(client, job)
     # In Metronome 0.6.70, a deleted job's dependencies stay active, and can start the most recently updated job.
-    is_cleared = remove_dependencies(client, job)
+    if not remove_dependencies(client, job):
+        # Warn now, because the deletion's response can be lost, or the user may have to delete the job by hand.
+        step.log_once(
+            "warning: the dependencies of %s will outlive it, and can start other jobs; "
+            "after its removal, run npx --no-install mesos-constructs restart metronome" % job_id
+        )
     stops = "true" if step.config["stopCurrentJobRuns"] else "false"
     status, response = client.call("DELETE", "/v1/jobs/%s?stopCurrentJobRuns=%s" % (job_id, stops))
     if status in (200, 404):
-        if not is_cleared:
-            log("warning: the dependencies of %s can still start other jobs; restart Metronome" % job_id)
         return None
     reason = client.error_text(status, response)
     if status != 409:

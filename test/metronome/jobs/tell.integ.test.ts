@@ -239,8 +239,9 @@ describe.each(PYTHONS)("with %s, the removal of a job", (python) => {
     metronome.reply("POST", "/v1/jobs", new URLSearchParams(), { id, run, dependencies: parents.map((each) => ({ id: each })) });
   /** Removes a job of a stack in which `child` depends on `vegeta`. */
   const removalOf = (id: string) => {
-    const { stack, metronome: service, job: parent } = job({ ...VEGETA, timeout: Duration.seconds(1) });
-    new MetronomeJob(stack, "Child", { metronome: service, id: "child", cmd: run.cmd, dependencies: [parent] });
+    const timeout = Duration.seconds(1);
+    const { stack, metronome: service, job: parent } = job({ ...VEGETA, timeout });
+    new MetronomeJob(stack, "Child", { metronome: service, id: "child", cmd: run.cmd, dependencies: [parent], timeout });
     return removalsOf(stack, "Metronome/Told/Resource")[`job ${id}`];
   };
   const removeFromStack = (id: string) => runScript(removalOf(id), python, { [ENDPOINT]: address });
@@ -289,22 +290,33 @@ describe.each(PYTHONS)("with %s, the removal of a job", (python) => {
     expect(metronome.writes.slice(before)).toEqual(["PUT /v1/jobs/child", expect.stringContaining("DELETE /v1/jobs/child")]);
   });
 
+  test("asks for no restart if its dependencies are cleared", async () => {
+    expect(await removeFromStack("child")).toMatchObject({ status: 0, stdout: expect.not.stringContaining("restart") });
+  });
+
   test.each([
-    ["asks for a restart if Metronome refuses to clear its dependencies", true],
-    ["asks for no restart if its dependencies are cleared", false],
-  ])("%s", async (_name, refusesUpdates) => {
+    { deletion: "succeeds", activeRuns: 0, isResponseLost: false, status: 0 },
+    { deletion: "succeeds without a response", activeRuns: 0, isResponseLost: true, status: 0 },
+    { deletion: "is left to the user", activeRuns: 1000, isResponseLost: false, status: 1 },
+  ])("asks for a restart if Metronome keeps its dependencies, and the deletion $deletion", async (story) => {
+    metronome.activeRuns = story.activeRuns;
     metronome.hook = (method, _path, response) => {
-      const isRefused = refusesUpdates && method === "PUT";
-      if (isRefused) {
+      if (method === "PUT") {
         response.writeHead(422).end("{}");
+        return true;
       }
-      return isRefused;
+      if (method === "DELETE" && story.isResponseLost) {
+        metronome.jobs.delete("child");
+        response.destroy();
+        return true;
+      }
+      return false;
     };
     const { status, stdout } = await removeFromStack("child");
 
-    expect(status).toBe(0);
-    expect(metronome.jobs.has("child")).toBe(false);
-    expect(stdout.includes("the dependencies of child can still start other jobs; restart Metronome")).toBe(refusesUpdates);
+    expect(status).toBe(story.status);
+    expect(metronome.jobs.has("child")).toBe(story.status !== 0);
+    expect(stdout.match(/the dependencies of child .* mesos-constructs restart metronome/g)).toHaveLength(1);
   });
 
   test("ends overlapping runs that its dependencies start", async () => {
