@@ -46,7 +46,7 @@ describe("pages", () => {
 });
 
 describe("the README", () => {
-  test("names one version of Node.js, which the guides and the workflows use too", () => {
+  test("names one version of Node.js, which the guides, the workflows, and the scripts use too", () => {
     const [major, minor] = README_NODE.split(".");
     expect(read("README.md").match(/Node\.js \d[\d.]*\d/g)).toEqual([`Node.js ${major}.${minor}`]);
 
@@ -54,6 +54,9 @@ describe("the README", () => {
     const guides = GUIDES.filter((guide) => guide !== "docs/upgrading.md");
     expect(found(/Node\.js \d[\d.]*\d/g, guides).filter((text) => !text.endsWith(` ${major}.${minor}`))).toEqual([]);
     expect(read(".github/actions/tools/action.yml")).toContain(`node-version: "${major}.${minor}"`);
+    for (const script of ["scripts/demo", "scripts/setup/npm-packages.sh"]) {
+      expect(read(script).match(/Node\.js \d[\d.]*\d/g)).toEqual([`Node.js ${major}.${minor}`]);
+    }
   });
 
   test.each([

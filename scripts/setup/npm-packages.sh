@@ -1,7 +1,8 @@
 # shellcheck shell=bash
 # Checks the version of Node.js, and installs the npm packages if they are missing or outdated. Run or source it in the project's folder.
+# The lowest version is that of `engines` in package.json. The message advises the README's version, which cdktn needs.
 if ! node -e 'process.exit(process.versions.node.localeCompare("20.9", undefined, { numeric: true }) < 0 ? 1 : 0)' 2> /dev/null; then
-  echo "Install Node.js 20.9 or later" >&2
+  echo "Install Node.js 22.19 or later" >&2
   exit 1
 fi
 # npm ci would empty the folder that a link points to, which other clones use.
