@@ -3,6 +3,7 @@ import { WarningDetails } from "../core/warning-ids";
 import { MachineFragment } from "../machine/machine-fragment";
 import { OperatingSystem } from "../machine/operating-system";
 import { canKeepAlive, idleWarning, keepAlive } from "../machine/services/keep-alive";
+import { usersValue } from "./pass-through";
 import { ZooKeeperModel } from "./zookeeper-model";
 
 const KEY = "tcpKeepAlive";
@@ -19,7 +20,7 @@ interface ElectionKeepAlive {
 
 /** The connections for elections are idle until a leader fails. If a firewall has forgotten them by then, the votes get lost. */
 export function electionKeepAlive(os: OperatingSystem, model: ZooKeeperModel): ElectionKeepAlive {
-  const own = usersValue(model);
+  const own = usersValue(model, KEY);
   const isWanted = model.members.length > 1 && (own ?? "true").toLowerCase() === "true";
   const usesSetting = isWanted && hasSetting(model);
   return {
@@ -43,11 +44,4 @@ export function idleElectionWarning(os: OperatingSystem, model: ZooKeeperModel):
 
 function hasSetting({ installed }: ZooKeeperModel): boolean {
   return satisfies(installed.version, "~3.4.11 || >=3.5.4");
-}
-
-/** zoo.cfg overrides the system property. */
-function usersValue({ extraConfig, javaOpts }: ZooKeeperModel): string | undefined {
-  const option = `-Dzookeeper.${KEY}=`;
-  const value = extraConfig.find(([key]) => key === KEY)?.[1];
-  return value === undefined ? javaOpts.find((each) => each.startsWith(option))?.slice(option.length) : String(value);
 }

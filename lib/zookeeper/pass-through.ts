@@ -91,3 +91,10 @@ export function checkStaysClosed(path: string, { extraConfig, javaOpts }: ZooKee
 function keysOf(javaOpts: readonly string[]): string[] {
   return javaOpts.flatMap((option) => /^-D(?:zookeeper\.)?([^=]+)/.exec(option)?.[1] ?? []);
 }
+
+/** The value that the user has given to a key of zoo.cfg. That file overrides the system property with the same name. */
+export function usersValue({ extraConfig, javaOpts }: ZooKeeperPassThrough, key: string): string | undefined {
+  const option = `-Dzookeeper.${key}=`;
+  const value = extraConfig.find(([name]) => name === key)?.[1];
+  return value === undefined ? javaOpts.find((each) => each.startsWith(option))?.slice(option.length) : String(value);
+}

@@ -19,6 +19,7 @@ import {
 import { processFragment } from "../settings/pass-through";
 import { firstSnapshot } from "./first-snapshot";
 import { electionKeepAlive } from "./idle-elections";
+import { leaderRetrySettings } from "./leader-retries";
 import { JAAS_FILE, jaasFile, quorumAuthenticationSettings } from "./quorum-authentication";
 import { DEFAULT_DATA_DIR, ZooKeeperMember, ZooKeeperModel } from "./zookeeper-model";
 
@@ -145,6 +146,7 @@ function zooCfg(os: OperatingSystem, model: ZooKeeperModel, host: HostSettings):
     // ZooKeeper before 3.4.10 answers all commands and ignores this key.
     ["4lw.commands.whitelist", model.fourLetterWords.includes("*") ? "*" : model.fourLetterWords.join(", ")],
     ...electionKeepAlive(os, model).settings,
+    ...leaderRetrySettings(os, model),
     ...quorumAuthenticationSettings(model.quorumAuthentication),
     ...model.members.map(({ fqdn, myId }) => [`server.${myId}`, `${fqdn}:${QUORUM_PORT}:${ELECTION_PORT}`] as const),
     ...weights(model),

@@ -33,6 +33,7 @@ test("zoo.cfg contains all settings and members", () => {
     "admin.enableServer": "false",
     "4lw.commands.whitelist": "mntr, ruok, srvr",
     tcpKeepAlive: "true",
+    leaderConnectDelayDuringRetryMs: "1000",
     "server.70": "zk-1.mesos.example.internal:2888:3888",
     "server.71": "zk-2.mesos.example.internal:2888:3888",
     "server.72": "zk-3.mesos.example.internal:2888:3888",
