@@ -1,13 +1,11 @@
 import { spawnSync } from "child_process";
-import { MesosMasters, OperatingSystem, ZooKeeperEnsemble, ZooKeeperEnsembleProps, ZooKeeperPackages } from "../../lib";
+import { MesosMasters, OperatingSystem, ZooKeeperEnsemble, ZooKeeperEnsembleProps } from "../../lib";
 import { pythonProgram } from "../../lib/bundler/program";
 import { SynthesizedCluster } from "../../lib/testing";
 import { newNetwork, newStack, warnings } from "../support/cluster";
 import { describeUnless } from "../support/describe-unless";
 import { pythonPath } from "../support/programs/pythons";
-
-const archive = (version: string) =>
-  ZooKeeperPackages.archive({ version, url: "https://example.com/zookeeper.tar.gz", sha256: "a".repeat(64) });
+import { zooKeeperArchive } from "../support/zookeeper/archive";
 
 function cluster(props: Partial<ZooKeeperEnsembleProps> = {}) {
   const stack = newStack();
@@ -28,7 +26,7 @@ test("masters start the program, and ZooKeeper uses its own setting", () => {
 });
 
 test.each(["3.4.10", "3.5.3"])("ZooKeeper %s lacks the setting, and starts the program", (version) => {
-  const { member } = cluster({ packages: archive(version) });
+  const { member } = cluster({ packages: zooKeeperArchive(version) });
   expect(member).toContain(STARTS_PROGRAM);
   expect(member).not.toMatch(/tcpKeepAlive|tcp_keepalive_time/);
 });
@@ -51,8 +49,8 @@ test("synthesis warns about ZooKeeper only if neither it nor its system can keep
   };
   const operatingSystem = OperatingSystem.UBUNTU_16_04;
   expect(warningsOf({ operatingSystem })).toEqual([expect.stringContaining("an election of ZooKeeper 3.4.8 can stall")]);
-  expect(warningsOf({ operatingSystem, packages: archive("3.4.14") })).toEqual([]);
-  expect(warningsOf({ packages: archive("3.4.8") })).toEqual([]);
+  expect(warningsOf({ operatingSystem, packages: zooKeeperArchive("3.4.14") })).toEqual([]);
+  expect(warningsOf({ packages: zooKeeperArchive("3.4.8") })).toEqual([]);
 });
 
 /** Holds both ends of a connection and a locked file, runs the program for itself, and prints the options of both ends. */

@@ -1,16 +1,14 @@
-import { SynthesizedCluster, ZooKeeperEnsemble, ZooKeeperEnsembleProps, ZooKeeperPackages } from "../../lib";
+import { SynthesizedCluster, ZooKeeperEnsemble, ZooKeeperEnsembleProps } from "../../lib";
 import { newNetwork, newStack } from "../support/cluster";
 import { emptyStack, newHosts } from "../support/stacks/hosts";
+import { zooKeeperArchive } from "../support/zookeeper/archive";
 
 const KEY = "leaderConnectDelayDuringRetryMs";
 
-const archive = (version: string) =>
-  ZooKeeperPackages.archive({ version, url: "https://example.com/zookeeper.tar.gz", sha256: "a".repeat(64) });
-
 test.each<[string, Partial<ZooKeeperEnsembleProps>, string[]]>([
   ["gets a longer delay by default", {}, ["1000"]],
-  ["gets it with ZooKeeper 3.6", { packages: archive("3.6.0") }, ["1000"]],
-  ["does not need it with ZooKeeper 3.5", { packages: archive("3.5.10") }, []],
+  ["gets it with ZooKeeper 3.6", { packages: zooKeeperArchive("3.6.0") }, ["1000"]],
+  ["does not need it with ZooKeeper 3.5", { packages: zooKeeperArchive("3.5.10") }, []],
   ["does not need it alone", { size: 1 }, []],
   ["keeps the delay in extraConfig", { extraConfig: { [KEY]: "300" } }, ["300"]],
   ["keeps the delay in javaOpts", { javaOpts: [`-Dzookeeper.${KEY}=300`] }, ["300"]],
@@ -27,7 +25,10 @@ test.each([
   ["an adopted host keeps its delay", true],
 ])("%s", (_name, adopted) => {
   const stack = emptyStack();
-  new ZooKeeperEnsemble(stack, "ZooKeeper", { nodes: newHosts(stack, [1, 2, 3], { adopted }), packages: archive("3.9.5") });
+  new ZooKeeperEnsemble(stack, "ZooKeeper", {
+    nodes: newHosts(stack, [1, 2, 3], { adopted }),
+    packages: zooKeeperArchive("3.9.5"),
+  });
 
   expect(SynthesizedCluster.fromStack(stack).machine("host-1").text.includes(KEY)).toBe(!adopted);
 });
