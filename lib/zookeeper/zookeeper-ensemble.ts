@@ -159,7 +159,8 @@ export interface ZooKeeperEnsembleOptions extends DaemonProcessProps, AdoptedDae
 
   /**
    * Additional keys of `zoo.cfg`, such as `{ globalOutstandingLimit: "2000" }`. The library does not check their values, and ZooKeeper ignores
-   * unknown keys. A key that has a typed property, or that the library sets, is an error.
+   * unknown keys. A key that has a typed property, or that the library sets, is an error. The exceptions are `tcpKeepAlive` and
+   * `leaderConnectDelayDuringRetryMs`, which you can override.
    *
    * @default - none
    */

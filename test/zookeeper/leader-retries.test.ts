@@ -1,9 +1,15 @@
+import { TerraformStack } from "cdktf";
 import { SynthesizedCluster, ZooKeeperEnsemble, ZooKeeperEnsembleProps } from "../../lib";
 import { newNetwork, newStack } from "../support/cluster";
 import { emptyStack, newHosts } from "../support/stacks/hosts";
 import { zooKeeperArchive } from "../support/zookeeper/archive";
 
 const KEY = "leaderConnectDelayDuringRetryMs";
+
+function delaysOf(stack: TerraformStack, hostname: string): string[] {
+  const { text } = SynthesizedCluster.fromStack(stack).machine(hostname);
+  return text.match(new RegExp(`(?<=${KEY}=)\\d+`, "g")) ?? [];
+}
 
 test.each<[string, Partial<ZooKeeperEnsembleProps>, string[]]>([
   ["gets a longer delay by default", {}, ["1000"]],
@@ -15,20 +21,21 @@ test.each<[string, Partial<ZooKeeperEnsembleProps>, string[]]>([
 ])("a member %s", (_name, props, expected) => {
   const stack = newStack();
   new ZooKeeperEnsemble(stack, "ZooKeeper", { network: newNetwork(stack), hostnamePrefix: "zk", ...props });
-  const { text } = SynthesizedCluster.fromStack(stack).machine("zk-1");
 
-  expect(text.match(new RegExp(`(?<=${KEY}=)\\d+`, "g")) ?? []).toEqual(expected);
+  expect(delaysOf(stack, "zk-1")).toEqual(expected);
 });
 
-test.each([
-  ["a new host gets the longer delay", false],
-  ["an adopted host keeps its delay", true],
-])("%s", (_name, adopted) => {
+test.each<[string, boolean, Record<string, string>, string[]]>([
+  ["a new host gets the longer delay", false, {}, ["1000"]],
+  ["an adopted host keeps its delay", true, {}, []],
+  ["an adopted host gets the delay in extraConfig", true, { [KEY]: "2000" }, ["2000"]],
+])("%s", (_name, adopted, extraConfig, expected) => {
   const stack = emptyStack();
   new ZooKeeperEnsemble(stack, "ZooKeeper", {
     nodes: newHosts(stack, [1, 2, 3], { adopted }),
     packages: zooKeeperArchive("3.9.5"),
+    extraConfig,
   });
 
-  expect(SynthesizedCluster.fromStack(stack).machine("host-1").text.includes(KEY)).toBe(!adopted);
+  expect(delaysOf(stack, "host-1")).toEqual(expected);
 });
