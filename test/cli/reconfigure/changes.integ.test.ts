@@ -6,18 +6,11 @@ import { changeOf, VoterChange } from "../../../cli/commands/reconfigure/changes
 import { manifestsOf } from "../../../cli/stacks/manifests";
 import { Stack } from "../../../cli/stacks/stacks";
 import { stagesTo } from "../../../cli/voters/steps";
-import {
-  MachineAccess,
-  MesosAgentPool,
-  MesosMasters,
-  NodeGroup,
-  SynthesizedCluster,
-  ZooKeeperEnsemble,
-  ZooKeeperPackages,
-} from "../../../lib";
+import { MachineAccess, MesosAgentPool, MesosMasters, NodeGroup, SynthesizedCluster, ZooKeeperEnsemble } from "../../../lib";
 import { DESCRIPTION_KEY } from "../../../lib/contracts/stack/description-key";
 import { Stage, Stages, STAGES_CONTEXT } from "../../../lib/contracts/voters/stages";
 import { newNetwork, newStack } from "../../support/cluster";
+import { zooKeeperArchive } from "../../support/zookeeper/archive";
 
 const PATH = "test/Nodes";
 
@@ -34,8 +27,7 @@ function synthesized({ numbers, myIds, hasMasters = true, leaving, stages, versi
   const stack = newStack("test", new App({ context: { [STAGES_CONTEXT]: stages } }));
   const members = numbers.map((number) => ({ hostname: `m${number}` }));
   const nodes = new NodeGroup(stack, "Nodes", { network: newNetwork(stack), members, access: MachineAccess.systemsManager() });
-  const archive = { url: "https://example.com/zookeeper.tar.gz", sha256: "a".repeat(64) };
-  const packages = version === undefined ? undefined : ZooKeeperPackages.archive({ version, ...archive });
+  const packages = version === undefined ? undefined : zooKeeperArchive(version);
   const zooKeeper = new ZooKeeperEnsemble(stack, "ZooKeeper", { nodes, myIds, leaving, packages, allowEvenSize: true });
   if (hasMasters) {
     new MesosAgentPool(stack, "Agents", { masters: new MesosMasters(stack, "Masters", { nodes, zooKeeper }), size: 1 });

@@ -10,6 +10,7 @@ import { OperationOptions } from "../../../cli/operation/options";
 import { manifestsOf } from "../../../cli/stacks/manifests";
 import * as mesos from "../../../lib";
 import { Stages, STAGES_CONTEXT } from "../../../lib/contracts/voters/stages";
+import { zooKeeperArchive } from "../../support/zookeeper/archive";
 import { Check, FakePlan, VoterWorld } from "./voter-world";
 
 export interface Layout {
@@ -45,8 +46,7 @@ function programOf(
   const [nodes, agents, masterNodes = nodes] = (isMoved ? to : from).map(
     (props) => new mesos.ExistingHosts(stack, props.hosts[0].hostname, props),
   );
-  const archive = { url: "https://example.com/zookeeper.tar.gz", sha256: "a".repeat(64) };
-  const packages = version === undefined ? undefined : mesos.ZooKeeperPackages.archive({ version, ...archive });
+  const packages = version === undefined ? undefined : zooKeeperArchive(version);
   const newMemberProps = { myIds: myIds ?? nodes.hostnames.map((_, index) => index + 11), clientPort, packages };
   const zooKeeper = new mesos.ZooKeeperEnsemble(stack, "ZooKeeper", { nodes, ...(isMoved && newMemberProps) });
   const masters = new mesos.MesosMasters(stack, "Masters", { nodes: masterNodes, zooKeeper });
