@@ -5,7 +5,7 @@
 const { statSync } = require("node:fs");
 const { join } = require("node:path");
 const { App } = require("cdktf");
-const { applicationStack } = require("./application-stacks");
+const { applicationStack } = require("./stacks/application-stacks");
 const { milliseconds } = require("./measure");
 
 const [outdir, cluster, writer, count] = process.argv.slice(2);

@@ -6,7 +6,7 @@ const { join } = require("node:path");
 const { EmbeddedAws } = require("../scripts/embedded-aws/embedded-aws");
 const { terraformEnvironment } = require("../scripts/embedded-aws/terraform-environment");
 const { byTurns, inFreshProcess, median } = require("./measure");
-const { planner } = require("./planner");
+const { planner } = require("./terraform/planner");
 const { comparison, limit } = require("./rows");
 
 const CHILD = join(__dirname, "applications-child.js");

@@ -1,4 +1,4 @@
-const { camelCase, textCode, variableOf } = require("./references");
+const { camelCase, textCode, variableOf } = require("./terraform/references");
 
 /**
  * Generates the plain cdktf program that a user would write for a synthesized stack: `new Class(this, id, config)` for each resource. It
@@ -106,7 +106,7 @@ class Program {
       .replace(/\..*/, "");
     const file =
       folder === "terraform_data"
-        ? require.resolve("./terraform-data")
+        ? require.resolve("./terraform/terraform-data")
         : `@cdktf/provider-aws/lib/${folder.replaceAll("_", "-")}`;
     const [name] = Object.entries(require(file)).find(([, { tfResourceType }]) => tfResourceType !== undefined);
     this.imports.set(name, file);

@@ -1,8 +1,8 @@
 const { spawnSync } = require("node:child_process");
 const { readFileSync } = require("node:fs");
 const { join } = require("node:path");
-const { EmulatedStack } = require("./emulated-stack");
-const { planStack } = require("./plan-stacks");
+const { EmulatedStack } = require("./stacks/emulated-stack");
+const { planStack } = require("./stacks/plan-stacks");
 const { comparison } = require("./rows");
 const { synthesized } = require("./synthesized");
 

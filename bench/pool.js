@@ -6,8 +6,8 @@ const { join } = require("node:path");
 const { EmbeddedAws } = require("../scripts/embedded-aws/embedded-aws");
 const { terraformEnvironment } = require("../scripts/embedded-aws/terraform-environment");
 const { byTurns, inFreshProcess } = require("./measure");
-const { planner } = require("./planner");
-const { Agents21, Agents1000, Agents1025, Agents9999, Scaling10, Scaling10000 } = require("./pools");
+const { planner } = require("./terraform/planner");
+const { Agents21, Agents1000, Agents1025, Agents9999, Scaling10, Scaling10000 } = require("./stacks/pools");
 const { comparison } = require("./rows");
 const { synthesized } = require("./synthesized");
 
@@ -25,7 +25,7 @@ const SCALING = "10,000 agents with scaling against 10";
 async function poolBenchmark(once) {
   const [warmUp, rounds] = once ? [0, 1] : [WARM_UP, ROUNDS];
   const names = ["Agents10", "Agents1000", "Agents9999", "Scaling10", "Scaling10000"];
-  const stacks = names.map((name) => `${join(__dirname, "pools.js")}#${name}`);
+  const stacks = names.map((name) => `${join(__dirname, "stacks/pools.js")}#${name}`);
   const times = inFreshProcess(join(__dirname, "synth-child.js"), warmUp + rounds, ...stacks);
   const [against, thousand, most, few, many] = times.map((values) => values.slice(warmUp));
   return [

@@ -8,7 +8,7 @@ const { Testing } = require("cdktf");
 const { transformSync } = require("esbuild");
 const { SynthesizedCluster } = require("../build");
 const { withoutTextLocals } = require("../lib/contracts/stack/text-locals");
-const { EmulatedStack } = require("./emulated-stack");
+const { EmulatedStack } = require("./stacks/emulated-stack");
 const { byTurns } = require("./measure");
 const { comparison, limit } = require("./rows");
 

@@ -21,7 +21,7 @@ export * from "./settings/process-props";
 export * from "./teams";
 export * from "./testing";
 export * from "./traefik";
-export { AllowedSecrets } from "./workloads/allowed-secrets";
+export { AllowedSecrets } from "./workloads/secrets/allowed-secrets";
 export { TaskConnections } from "./workloads/needs/task-connections";
 export { TaskRole } from "./workloads/needs/task-role";
 export * from "./workloads/removal-policy";

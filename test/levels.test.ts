@@ -52,21 +52,21 @@ test("the quick level runs each command", () => {
 });
 
 test("only a host with cgroup version 2 leaves out the suite that needs version 1", () => {
-  const omitted = { file: "e2e/machines/no-controllers", fix: "use a host with cgroup version 1" };
+  const omitted = { file: "e2e/machines/software/no-controllers", fix: "use a host with cgroup version 1" };
   expect(unavailableFiles(true)).toContainEqual(omitted);
   expect(unavailableFiles(false)).toEqual(unavailableFiles(true).filter(({ file }) => file !== omitted.file));
 });
 
 test("a file that needs variables is left out until all of them are set", () => {
   const fixWith = (environment: NodeJS.ProcessEnv) =>
-    unavailableFiles(false, environment).find(({ file }) => file === "e2e/machines/real-platform")?.fix;
+    unavailableFiles(false, environment).find(({ file }) => file === "e2e/machines/platform/real-platform")?.fix;
   expect(fixWith({})).toBe("set MESOS_DEBS and DCOS_INSTALLER");
   expect(fixWith({ MESOS_DEBS: "debs" })).toBe("set DCOS_INSTALLER");
   expect(fixWith({ MESOS_DEBS: "debs", DCOS_INSTALLER: "installer" })).toBeUndefined();
 });
 
 test("the longest suites run first", () => {
-  const files = ["golden", "zookeeper/health.integ", "e2e/terraform/services", "e2e/machines/day-two"];
+  const files = ["golden", "zookeeper/health.integ", "e2e/terraform/services", "e2e/machines/updates/day-two"];
   expect([...files].sort((a, b) => rankOf(pathOf(a)) - rankOf(pathOf(b)))).toEqual([...files].reverse());
 });
 
@@ -88,9 +88,12 @@ describe("scripts/test", () => {
     );
   });
 
-  test.each(["e2e/machines/closing", "test/e2e/machines/closing.test.ts"])("runs the suite %s in its own level", (name) => {
-    expect(select(undefined, [name]).stages).toEqual([{ level: "full", files: ["e2e/machines/closing"] }]);
-  });
+  test.each(["e2e/machines/security/closing", "test/e2e/machines/security/closing.test.ts"])(
+    "runs the suite %s in its own level",
+    (name) => {
+      expect(select(undefined, [name]).stages).toEqual([{ level: "full", files: ["e2e/machines/security/closing"] }]);
+    },
+  );
 
   test("runs the quick tests of a folder, and says how to run the rest", () => {
     const { stages, omissions } = select(undefined, ["zookeeper/"]);
@@ -99,7 +102,7 @@ describe("scripts/test", () => {
   });
 
   test("runs files of each named suite", () => {
-    expect(levelsOf(undefined, ["zookeeper", "e2e/machines/shared"])).toEqual(["quick", "ci"]);
+    expect(levelsOf(undefined, ["zookeeper", "e2e/machines/topologies/shared"])).toEqual(["quick", "ci"]);
   });
 
   test("runs every file once, or says why it cannot", () => {

@@ -9,8 +9,8 @@ import {
   Secret,
   Size,
 } from "../../lib";
-import { mirror } from "../../test/e2e/machines/mirror";
 import { HOSTNAME, oneMachine } from "../../test/e2e/machines/one-machine";
+import { mirror } from "../../test/e2e/machines/software/mirror";
 import { FakeDownloads } from "../../test/fakes/vendors/fake-downloads";
 import { newCertificate } from "../../test/support/keys/certificate";
 import { vendorRepository, VendorRepository, Vpc } from "../../test/support/machine";

@@ -11,8 +11,8 @@ import {
   Size,
   ZooKeeperEnsemble,
 } from "../../lib";
-import { mirror } from "../../test/e2e/machines/mirror";
 import { SshAccess } from "../../test/e2e/machines/running-cluster";
+import { mirror } from "../../test/e2e/machines/software/mirror";
 import { newNetwork, newStack } from "../../test/support/cluster";
 import { VendorRepository } from "../../test/support/machine";
 import { INTERNET } from "../../test/support/machine/internet";

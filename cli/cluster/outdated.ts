@@ -53,7 +53,7 @@ export interface LaunchedInstance {
  * Whether the step of an autoscaling pool would replace a machine.
  *
  * That step has only a shell and the AWS CLI, because Terraform can apply a synthesized stack without Node.js. So `read_machines` in
- * `programs/terraform/replace-machines.sh` repeats this rule, and `test/cli/outdated.integ.test.ts` runs both.
+ * `programs/terraform/replace-machines.sh` repeats this rule, and `test/cli/replace/outdated.integ.test.ts` runs both.
  */
 export function isOutdatedInGroup(
   { LifecycleState: state, InstanceType: type, LaunchTemplate: booted }: LaunchedInstance,

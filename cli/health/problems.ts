@@ -54,7 +54,7 @@ export interface ListedProblem extends Pick<Problem, "severity" | "what"> {
 /** The default `timeout` of a deployment. */
 const STUCK_MINUTES = 5;
 
-/** Mesos' words for a leader that refuses all writes, which programs/update/mesos_health.py reports. */
+/** Mesos' words for a leader that refuses all writes, which programs/update/checks/mesos_health.py reports. */
 const CANNOT_WRITE = "Registrar aborting";
 
 export const failed = (subject: Problem["subject"], what: string, next: Problem["next"], layer?: Problem["layer"]): Problem => ({

@@ -90,7 +90,7 @@ function outboundCommands(os: OperatingSystem, outbound: OutboundSettings | unde
   return [...setUpSystem(os, outbound), ...exportProxy(outbound), ...java];
 }
 
-const PROGRAM = program("installed/build-instance.sh");
+const PROGRAM = program("installed/software/build-instance.sh");
 
 /**
  * The instance's user data.

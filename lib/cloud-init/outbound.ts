@@ -4,8 +4,8 @@ import { MachineConfig } from "../machine/merge";
 import { OperatingSystem } from "../machine/operating-system";
 import { imageDropIns, OutboundSettings, PROXY_FILE, proxyVariables, systemFiles } from "../machine/outbound";
 
-const TRUST_IN_SYSTEM = program("installed/trust-in-system.sh").trimEnd();
-const TRUST_IN_JAVA = program("installed/trust-in-java.sh").trimEnd();
+const TRUST_IN_SYSTEM = program("installed/security/trust-in-system.sh").trimEnd();
+const TRUST_IN_JAVA = program("installed/security/trust-in-java.sh").trimEnd();
 
 /** The first entries of `bootcmd`. Machines download signing keys before cloud-init writes any file. */
 export function outboundBootCommands(machine: MachineConfig): string[][] {

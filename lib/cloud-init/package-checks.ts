@@ -25,7 +25,7 @@ const YUM_REASONS = [
   "^available: ",
 ].join("|");
 
-const RECORD_FALLBACK = program("installed/fallback-version.sh").trimEnd();
+const RECORD_FALLBACK = program("installed/software/fallback-version.sh").trimEnd();
 
 const APT_INSTALL = "DEBIAN_FRONTEND=noninteractive apt-get -qy -o Dpkg::Options::=--force-confold install";
 

@@ -22,7 +22,7 @@ import { downloadKey, keyChecks } from "./signing-keys";
 const DEFAULT_MODE = "0644";
 
 /** The output goes to /run, which has space even if the disk is full. */
-export const RETRY = `ATTEMPT=\${TMPDIR:-/run}/attempt.log\n${program("installed/retry.sh").trimEnd()}`;
+export const RETRY = `ATTEMPT=\${TMPDIR:-/run}/attempt.log\n${program("installed/software/retry.sh").trimEnd()}`;
 
 const WRITE_STORED_FILES = program("installed/stored-files.sh").trimEnd();
 

@@ -2,8 +2,8 @@ import { program } from "../bundler/program";
 import { shellQuote } from "../machine/files/formats";
 import { KeyDownload } from "../machine/software/repository-files";
 
-const CHECK_SIGNER = program("installed/check-signer.sh").trimEnd();
-const EXPORT_KEY = program("installed/export-key.sh");
+const CHECK_SIGNER = program("installed/software/check-signer.sh").trimEnd();
+const EXPORT_KEY = program("installed/software/export-key.sh");
 
 /** cloud-init continues if `bootcmd` fails. This file passes the reason to `runcmd`. */
 const REJECTED = "/run/rejected-keys";

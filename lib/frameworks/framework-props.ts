@@ -3,7 +3,7 @@ import { Secret } from "../machine/secrets/secret";
 import { IMesosMasters } from "../mesos/cluster";
 import { MesosCredential } from "../mesos/security/mesos-credential";
 import { IClusterNetwork } from "../network/cluster-network";
-import { ConnectionsAttributes } from "../network/connections";
+import { ConnectionsAttributes } from "../network/security-groups/connections";
 import { MachineOptions } from "../nodes/machine-options";
 import { INodes } from "../nodes/nodes";
 import { JavaRuntime } from "../packages/java-runtime";

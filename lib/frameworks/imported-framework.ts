@@ -3,7 +3,7 @@ import { markAsLibraryConstruct } from "../core/lasting-path";
 import { checkPort } from "../core/ports";
 import { IMesosMasters } from "../mesos/cluster";
 import { IClusterNetwork } from "../network/cluster-network";
-import { Connections } from "../network/connections";
+import { Connections } from "../network/security-groups/connections";
 import { endpointsOf } from "./framework-model";
 import { FrameworkAttributes } from "./framework-props";
 

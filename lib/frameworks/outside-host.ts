@@ -1,8 +1,8 @@
 import { isIPv4 } from "node:net";
 import { vpcBlocks } from "../network/addresses";
-import { Connections } from "../network/connections";
 import { NetworkContext } from "../network/network-context";
-import { Port } from "../network/port";
+import { Connections } from "../network/security-groups/connections";
+import { Port } from "../network/security-groups/port";
 
 /** An external server that a service sends data to. */
 export interface OutsideHost {

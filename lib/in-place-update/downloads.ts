@@ -12,7 +12,7 @@ import {
 } from "../machine/software/dcos-packages";
 import { isRelease, LISTED_CHECKSUM, releaseId } from "../machine/software/releases";
 
-const DCOS_UPDATE = program("update/dcos-packages.sh");
+const DCOS_UPDATE = program("update/software/dcos-packages.sh");
 const RELEASES = program("update/releases.sh");
 
 /** The shell functions that only some downloads need. */

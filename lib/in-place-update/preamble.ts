@@ -103,20 +103,20 @@ const SHELL_FUNCTIONS = shellLibrary(
   "update/reminders.sh",
   "update/failed-boot.sh",
   "update/files.sh",
-  "installed/retry.sh",
-  "installed/fallback-version.sh",
-  "update/packages.sh",
-  "update/mirrored-packages.sh",
-  "update/downloads.sh",
+  "installed/software/retry.sh",
+  "installed/software/fallback-version.sh",
+  "update/software/packages.sh",
+  "update/software/mirrored-packages.sh",
+  "update/software/downloads.sh",
   "update/services.sh",
   "update/volumes.sh",
   "update/docker-tasks.sh",
-  "installed/trust-in-system.sh",
-  "installed/trust-in-java.sh",
+  "installed/security/trust-in-system.sh",
+  "installed/security/trust-in-java.sh",
   "update/outbound.sh",
 );
-const APT = program("update/apt.sh");
-const YUM = program("update/yum.sh");
+const APT = program("update/software/apt.sh");
+const YUM = program("update/software/yum.sh");
 const UPSTART =
   heredoc('cat > "$NEW/systemctl"', `#!/bin/sh\n${program("update/upstart-systemctl.sh")}`) + program("update/upstart.sh");
 

@@ -19,7 +19,11 @@ import { inputLines, inRestartOrder } from "./records";
 import { releaseGateCommands, releaseGateParts } from "./release-gate";
 import { removeSourcePackages } from "./source-packages";
 
-const PINNED_KEYS = program("installed/check-signer.sh", "installed/export-key.sh", "update/pinned-keys.sh");
+const PINNED_KEYS = program(
+  "installed/software/check-signer.sh",
+  "installed/software/export-key.sh",
+  "update/software/pinned-keys.sh",
+);
 const BOOT_STEP = shellLibrary("update/boot-step.sh");
 
 /**

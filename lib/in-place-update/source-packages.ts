@@ -3,7 +3,7 @@ import { usesApt } from "../machine/software/repository-files";
 import { SOURCE_PACKAGES } from "../machine/software/vendors";
 import { shellLibrary } from "./preamble";
 
-const FUNCTIONS = shellLibrary("update/source-packages.sh");
+const FUNCTIONS = shellLibrary("update/software/source-packages.sh");
 
 /** The commands that remove unwanted packages with their own entry for a repository, and the functions that they call. */
 export function removeSourcePackages({ operatingSystem, unwantedPackages }: MachineConfig): string[] {

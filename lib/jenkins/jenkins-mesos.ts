@@ -3,7 +3,7 @@ import { markAsLibraryConstruct } from "../core/lasting-path";
 import { ITerraformDependable } from "../core/terraform";
 import { Secret } from "../machine/secrets/secret";
 import { IMesosMasters } from "../mesos/cluster";
-import { Connections, ConnectionsAttributes, IConnectable } from "../network/connections";
+import { Connections, ConnectionsAttributes, IConnectable } from "../network/security-groups/connections";
 import { createSecurityGroup } from "../nodes/component-nodes";
 import { ConnectCommands } from "../nodes/component-outputs";
 import { INamedNodes } from "../nodes/nodes";

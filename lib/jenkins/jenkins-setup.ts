@@ -6,7 +6,7 @@ import { libprocessTls, registerFramework } from "../frameworks/framework-connec
 import { registrationOf, withRegistration } from "../frameworks/registration";
 import { clientConnection } from "../mesos/security/security-model";
 import { checkSameVpc } from "../network/network-context";
-import { Port } from "../network/port";
+import { Port } from "../network/security-groups/port";
 import { resolveNodes } from "../nodes/component-nodes";
 import { addOutput, ConnectCommands } from "../nodes/component-outputs";
 import { INamedNodes } from "../nodes/nodes";

@@ -1,11 +1,11 @@
 import { checkLater } from "../core/check-later";
 import { warn, warnAll } from "../core/warnings";
 import { IMesosAgentPool } from "../mesos/cluster";
-import { blockedPorts } from "../network/blocked-ports";
+import { blockedPorts } from "../network/security-groups/blocked-ports";
 import { warnAboutDiscontinuedRepository } from "../packages/package-repository";
 import { imageTagWarning } from "../settings/image-tags";
 import { javaOptsWarnings } from "../settings/overridden-options";
-import { refusedUser } from "../workloads/placement-checks";
+import { refusedUser } from "../workloads/placement/placement-checks";
 import { closedPortWarnings } from "../workloads/tcp-servers";
 import { plainHttpWarning } from "./access/server-tls";
 import {

@@ -4,7 +4,7 @@ import { OutsideHost } from "../frameworks/outside-host";
 import { Secret } from "../machine/secrets/secret";
 import { ZkAuthentication } from "../mesos/security/zk-authentication";
 import { MarathonPackages } from "../packages/marathon-packages";
-import { AllowedSecrets } from "../workloads/allowed-secrets";
+import { AllowedSecrets } from "../workloads/secrets/allowed-secrets";
 import { IZooKeeperEnsemble } from "../zookeeper/zookeeper-ensemble";
 import { MarathonOptions } from "./options/marathon-options";
 

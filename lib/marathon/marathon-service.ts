@@ -5,7 +5,7 @@ import { ApiPort, endpointsOf } from "../frameworks/framework-model";
 import { FrameworkAttributes } from "../frameworks/framework-props";
 import { IMesosMasters } from "../mesos/cluster";
 import { IClusterNetwork } from "../network/cluster-network";
-import { Connections, IConnectable } from "../network/connections";
+import { Connections, IConnectable } from "../network/security-groups/connections";
 import { createSecurityGroup } from "../nodes/component-nodes";
 import { addOutput, ConnectCommands } from "../nodes/component-outputs";
 import { INodes } from "../nodes/nodes";

@@ -1,6 +1,6 @@
 import { Construct } from "constructs";
 import { attach } from "../core/attach";
-import { Connections } from "../network/connections";
+import { Connections } from "../network/security-groups/connections";
 import { INodes } from "../nodes/nodes";
 import { IMesosMasters } from "./cluster";
 import { ClusterList } from "./cluster-list";

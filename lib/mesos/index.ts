@@ -16,4 +16,4 @@ export * from "./operator-api";
 export * from "./resources/mesos-resources";
 export * from "./security";
 export * from "./security/task-metadata";
-export { MesosMountDisk } from "./agents/mount-disks";
+export { MesosMountDisk } from "./agents/disks/mount-disks";

@@ -2,7 +2,7 @@ import { Duration } from "../core/duration";
 import { FrameworkOptions, FrameworkProps, KeyAndCertificate } from "../frameworks/framework-props";
 import { OutsideHost } from "../frameworks/outside-host";
 import { ZkAuthentication } from "../mesos/security/zk-authentication";
-import { AllowedSecrets } from "../workloads/allowed-secrets";
+import { AllowedSecrets } from "../workloads/secrets/allowed-secrets";
 import { IZooKeeperEnsemble } from "../zookeeper/zookeeper-ensemble";
 import { MetronomeOptions } from "./options/metronome-options";
 

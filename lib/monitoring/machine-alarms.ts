@@ -6,7 +6,7 @@ import { isUnresolved } from "../machine/unresolved";
 import type { IMesosMasters } from "../mesos/cluster";
 import { ClusterService, ClusterServices } from "../mesos/cluster-services";
 import type { IClusterNetwork } from "../network/cluster-network";
-import { NetworkLoadBalancer } from "../network/network-load-balancer";
+import { NetworkLoadBalancer } from "../network/load-balancers/network-load-balancer";
 import { hasVaryingMinimum } from "../nodes/auto-scaling/scaling-group";
 import type { MachineSet } from "../nodes/machine-set";
 import type { INamedNodes, INodes } from "../nodes/nodes";

@@ -5,7 +5,7 @@ import { lastingPath } from "../core/lasting-path";
 import { Lazy, TerraformStack } from "../core/terraform";
 import { warn } from "../core/warnings";
 import { IMesosMasters } from "../mesos/cluster";
-import { Connections } from "../network/connections";
+import { Connections } from "../network/security-groups/connections";
 import { INodes } from "../nodes/nodes";
 import { checkProperties } from "../properties/check-properties";
 import { IZooKeeperEnsemble } from "../zookeeper/zookeeper-ensemble";

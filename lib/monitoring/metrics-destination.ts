@@ -2,7 +2,7 @@ import { ConfigurationError } from "../core/errors";
 import { checkPort, checkUnprivilegedPort } from "../core/ports";
 import { checkHost, GRAPHITE_PORT } from "../frameworks/framework-model";
 import { OutsideHost } from "../frameworks/outside-host";
-import { IConnectable } from "../network/connections";
+import { IConnectable } from "../network/security-groups/connections";
 import { checkValue } from "../settings/check-value";
 import { integer, literal, text } from "../settings/value-types";
 

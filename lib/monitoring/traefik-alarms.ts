@@ -1,6 +1,6 @@
 import { CloudwatchMetricAlarm } from "../core/aws";
 import { COMMAND } from "../core/command";
-import type { NetworkLoadBalancer } from "../network/network-load-balancer";
+import type { NetworkLoadBalancer } from "../network/load-balancers/network-load-balancer";
 import { alarmOf, AlarmPlace, STATUS } from "./machine-alarm-resources";
 import { AlarmsModel } from "./mesos-metrics-model";
 

@@ -2,9 +2,9 @@ import { Construct } from "constructs";
 import { ConnectionEnd, MoveManifest, Placement } from "../contracts/manifests/move";
 import { MoveStage, OldRole } from "../contracts/voters/stages";
 import { MesosAgentPool, MesosMasters } from "../mesos";
-import { ComponentSecurityGroup } from "../network/component-security-group";
-import { ConnectionRule, ConnectionRuleProps } from "../network/connection-rule";
-import { Connections } from "../network/connections";
+import { ComponentSecurityGroup } from "../network/security-groups/component-security-group";
+import { ConnectionRule, ConnectionRuleProps } from "../network/security-groups/connection-rule";
+import { Connections } from "../network/security-groups/connections";
 import { INodes } from "../nodes/nodes";
 
 /** A component, as far as this file needs it. Marathon and Metronome have `masters`. */

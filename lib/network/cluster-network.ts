@@ -19,7 +19,7 @@ import { checkTags } from "../terraform/tags";
 import { createUntraced } from "../terraform/untraced";
 import { hasRulesForEach24, splitCidr } from "./addresses";
 import { ClusterNetworkAttributes, ClusterNetworkProps } from "./cluster-network-props";
-import { createReverseZone, createZone, furtherReverseZones } from "./dns-zones";
+import { createReverseZone, createZone, furtherReverseZones } from "./dns/dns-zones";
 import { describeImport } from "./import-local";
 import { gatewayLayout, protectGateways } from "./nat-gateways";
 import { protectSubnets } from "./network-assets";

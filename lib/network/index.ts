@@ -1,4 +1,4 @@
 export * from "./cluster-network";
 export * from "./cluster-network-props";
-export * from "./connections";
-export * from "./port";
+export * from "./security-groups/connections";
+export * from "./security-groups/port";

@@ -6,7 +6,7 @@ import { OperatingSystem } from "../machine/operating-system";
 import { MISSING_SANDBOX } from "../machine/services/upstart-job";
 import { isUnresolved } from "../machine/unresolved";
 import { parseAddress } from "../network/cidr";
-import { checkHostNames } from "../network/host-names";
+import { checkHostNames } from "../network/dns/host-names";
 import { DOMAIN_NAME } from "../network/names";
 import { checkProperties } from "../properties/check-properties";
 import { MachineAccess } from "../remote/machine-access";

@@ -1,11 +1,11 @@
 import { Construct } from "constructs";
 import { lastingId } from "../core/lasting-path";
-import { ApplicationLoadBalancer, ApplicationLoadBalancerProps } from "../network/application-load-balancer";
-import { ConnectionRule } from "../network/connection-rule";
-import { Connections } from "../network/connections";
-import { HttpsAddress } from "../network/https-address";
-import { Port } from "../network/port";
-import { createAliasRecords, createCertificate } from "../network/public-domain";
+import { createAliasRecords, createCertificate } from "../network/dns/public-domain";
+import { ApplicationLoadBalancer, ApplicationLoadBalancerProps } from "../network/load-balancers/application-load-balancer";
+import { HttpsAddress } from "../network/load-balancers/https-address";
+import { ConnectionRule } from "../network/security-groups/connection-rule";
+import { Connections } from "../network/security-groups/connections";
+import { Port } from "../network/security-groups/port";
 import { INodes } from "./nodes";
 
 export interface HttpsEntranceProps extends Omit<ApplicationLoadBalancerProps, "name" | "certificateArn" | "tags"> {

@@ -1,5 +1,5 @@
 import { MachineFile, MachineRole } from "../machine/machine-fragment";
-import { Connections } from "../network/connections";
+import { Connections } from "../network/security-groups/connections";
 import { Permission } from "./aws/permissions";
 import type { INodes } from "./nodes";
 import { RolloutHooks } from "./updates/rollout";

@@ -3,7 +3,7 @@ import { stagesIn } from "../contracts/voters/stages";
 import { ConfigurationError } from "../core/errors";
 import { OperatingSystem } from "../machine/operating-system";
 import { IClusterNetwork } from "../network";
-import { checkHostNames, checkPrefix, hostnamePrefixOf } from "../network/host-names";
+import { checkHostNames, checkPrefix, hostnamePrefixOf } from "../network/dns/host-names";
 import { networkContextOf } from "../network/network-context";
 import { checkProperties } from "../properties/check-properties";
 import { warnAboutUnknownHostKeys } from "../remote/unknown-host-keys";

@@ -5,7 +5,7 @@ import { ConfigurationError } from "../core/errors";
 import { Lazy, ref, TerraformIterator, Token } from "../core/terraform";
 import { OperatingSystem } from "../machine/operating-system";
 import { IClusterNetwork } from "../network/cluster-network";
-import { checkPrefix, hostnamePrefixOf } from "../network/host-names";
+import { checkPrefix, hostnamePrefixOf } from "../network/dns/host-names";
 import { HOST_NAME } from "../network/names";
 import { networkContextOf } from "../network/network-context";
 import { takeAddresses } from "../network/placement";

@@ -154,7 +154,7 @@ export function resolveMesosArchive(props: MesosArchiveProps): MesosArchive {
 }
 
 const CHECK = "/usr/local/sbin/check-mesos-archive";
-const CHECK_PROGRAM = program("installed/check-mesos-archive.sh");
+const CHECK_PROGRAM = program("installed/software/check-mesos-archive.sh");
 
 /** The build and its libraries on a machine. */
 export function installMesosArchive(

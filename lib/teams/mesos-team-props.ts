@@ -2,7 +2,7 @@ import { MarathonService } from "../marathon";
 import { IMesosAgentPool } from "../mesos";
 import { MetronomeService } from "../metronome";
 import { TraefikDiscovery } from "../traefik";
-import { AllowedSecrets } from "../workloads/allowed-secrets";
+import { AllowedSecrets } from "../workloads/secrets/allowed-secrets";
 
 /** The share of a team. A smaller share applies to later releases, and does not stop what already runs. */
 export interface MesosTeamOptions {

@@ -5,13 +5,13 @@ import { ConfigurationError } from "../core/errors";
 import { lastingId } from "../core/lasting-path";
 import { nameFromId } from "../core/names";
 import { SecretReference } from "../machine/secrets/secret";
-import { LABEL } from "../marathon/applications/route-model";
-import { ecrRepositoryOf } from "../mesos/agents/image-repository";
+import { LABEL } from "../marathon/applications/routes/route-model";
+import { ecrRepositoryOf } from "../mesos/agents/images/image-repository";
 import { checkValue } from "../settings/check-value";
 import { literal, text } from "../settings/value-types";
 import { checkPublicHost } from "../traefik/network/public-model";
 import { decidesAtRunTime } from "../traefik/routes";
-import { locationOf, resolveAllowedSecrets } from "../workloads/allowed-secrets";
+import { locationOf, resolveAllowedSecrets } from "../workloads/secrets/allowed-secrets";
 import { MesosTeamProps } from "./mesos-team-props";
 
 /** The names that belong to one team. */

@@ -6,7 +6,6 @@ import { TerraformResource } from "../core/terraform";
 import { isUnresolved } from "../machine/unresolved";
 import { metadataReach } from "../mesos/security/container-metadata";
 import { checkValue } from "../settings/check-value";
-import { fewestValues } from "../workloads/agent-values";
 import { FrameworkApi } from "../workloads/framework-api";
 import { allowPulls } from "../workloads/needs/task-images";
 import { sendLogs } from "../workloads/needs/task-logs";
@@ -14,6 +13,7 @@ import { TaskNeeds, TaskNeedsProps } from "../workloads/needs/task-needs";
 import { placeTasks } from "../workloads/needs/task-placement";
 import { createTaskRole, TaskRole } from "../workloads/needs/task-role";
 import { identitiesOfTeam } from "../workloads/needs/task-role-trust";
+import { fewestValues } from "../workloads/placement/agent-values";
 import { MesosTeamProps } from "./mesos-team-props";
 import { NAME } from "./team-share";
 

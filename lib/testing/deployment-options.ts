@@ -1,10 +1,10 @@
 import { posix } from "path";
 import { isPlainObject } from "../core/plain-object";
-import { checksumOf } from "./checksum";
 import { enclosingPath } from "./internals";
 import { naturalCompare } from "./names";
+import { checksumOf } from "./printing/checksum";
+import { parsedJson, without, yamlText } from "./printing/yaml-text";
 import { pathOf, StackEntry } from "./resources";
-import { parsedJson, without, yamlText } from "./yaml-text";
 
 type Values = Record<string, unknown>;
 

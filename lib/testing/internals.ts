@@ -1,8 +1,8 @@
 import { posix } from "path";
 import { isPlainObject, mapTexts } from "../core/plain-object";
-import { checksumOf } from "./checksum";
+import { checksumOf } from "./printing/checksum";
+import { without, yamlText } from "./printing/yaml-text";
 import { pathOf, StackEntry } from "./resources";
-import { without, yamlText } from "./yaml-text";
 
 /** The entries of the stacks, by the way in which a snapshot shows them. An entry that this file does not know is shown in full. */
 export interface SortedEntries {

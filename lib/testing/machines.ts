@@ -1,7 +1,7 @@
-import { argumentLines } from "./argument-lines";
 import { cloudConfigOf } from "./from-text/user-data";
 import { naturalCompare, Pool, poolOf } from "./names";
 import { groupName } from "./network";
+import { argumentLines } from "./printing/argument-lines";
 import { scalingGroupIn } from "./scaling-groups";
 import { SynthesizedStacks, SynthesizedResource } from "./stacks";
 import { FoundMachine, SynthesizedMachine } from "./synthesized-machine";

@@ -3,7 +3,7 @@ import { namesPassword } from "../contracts/secrets/secret-names";
 import { isOfRecord, RECORD_NAME } from "../contracts/stack/record-name";
 import { VERSION_OUTPUT } from "../contracts/stack/version";
 import { isPlainObject } from "../core/plain-object";
-import { without } from "./yaml-text";
+import { without } from "./printing/yaml-text";
 
 type Block = Readonly<Record<string, unknown>>;
 

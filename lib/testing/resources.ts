@@ -2,11 +2,11 @@ import { posix } from "path";
 import { EARLY_CHECK_ADDRESS } from "../contracts/stack/early-check";
 import { RECORD_NAME } from "../contracts/stack/record-name";
 import { mapTexts } from "../core/plain-object";
-import { withoutLibraryCode } from "./library-programs";
 import { naturalCompare } from "./names";
+import { withoutLibraryCode } from "./printing/library-programs";
+import { parsedJson, without, yamlText } from "./printing/yaml-text";
 import { SynthesizedResource, SynthesizedStacks } from "./stacks";
 import { isStep, stepOptions } from "./steps";
-import { parsedJson, without, yamlText } from "./yaml-text";
 
 const RULE = [
   ...["security_group_id", "referenced_security_group_id", "cidr_ipv4", "cidr_ipv6", "prefix_list_id"],

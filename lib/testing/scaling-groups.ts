@@ -1,8 +1,8 @@
 import { ScalingGroup, scheduleText } from "../contracts/manifests/scaling-group";
-import { argumentLines } from "./argument-lines";
 import { cloudConfigOf } from "./from-text/user-data";
 import { naturalCompare } from "./names";
 import { groupName } from "./network";
+import { argumentLines } from "./printing/argument-lines";
 import { SynthesizedNodes, SynthesizedResource, SynthesizedStacks } from "./stacks";
 import { FoundMachine } from "./synthesized-machine";
 

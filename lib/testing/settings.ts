@@ -1,8 +1,8 @@
 import { stringify } from "yaml";
 import { DESCRIPTION_KEY } from "../contracts/stack/description-key";
+import { without } from "./printing/yaml-text";
 import { SynthesizedResource, SynthesizedStacks } from "./stacks";
 import { joinParts, templateParts } from "./terraform-template";
-import { without } from "./yaml-text";
 
 /** The end of the label of a `ClusterSetting`'s step, as a construct path or a Terraform address. These IDs are in the state, and never change. */
 const STEP = /\/(setting|Deployment|Job)\/values\/Resource$|_(setting|Deployment|Job)_values_[0-9A-F]{8}$/;

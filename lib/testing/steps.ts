@@ -1,8 +1,8 @@
 import { isPlainObject, mapTexts } from "../core/plain-object";
-import { withoutLibraryCode } from "./library-programs";
+import { withoutLibraryCode } from "./printing/library-programs";
+import { parsedJson, without } from "./printing/yaml-text";
 import { SynthesizedResource } from "./stacks";
 import { argumentParts, joinParts, templateParts } from "./terraform-template";
-import { parsedJson, without } from "./yaml-text";
 
 interface Provisioner {
   readonly environment?: object | string;

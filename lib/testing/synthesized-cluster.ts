@@ -2,18 +2,18 @@ import { mkdirSync, readFileSync, rmSync, writeFileSync } from "fs";
 import { join } from "path";
 import { ConfigurationError } from "../core/errors";
 import { TerraformStack, Testing } from "../core/terraform";
-import { clusterDiagram } from "./cluster-diagram";
-import { clusterTable } from "./cluster-table";
-import { clusterText } from "./cluster-text";
-import { compacted } from "./compact-text";
 import { synthesizedMachines } from "./machines";
 import { connectionsIn, dnsRecordLines, edgeLines } from "./network";
+import { clusterDiagram } from "./printing/cluster-diagram";
+import { clusterTable } from "./printing/cluster-table";
+import { clusterText } from "./printing/cluster-text";
+import { compacted } from "./printing/compact-text";
+import { namedTexts } from "./printing/yaml-text";
 import { entriesIn, textsOf } from "./resources";
 import { settingsIn } from "./settings";
 import { SynthesizedStacks } from "./stacks";
 import { isAppManifest, warningsIn } from "./synthesis-warnings";
 import { SynthesizedMachine } from "./synthesized-machine";
-import { namedTexts } from "./yaml-text";
 
 /**
  * The synthesized cluster for tests and snapshots: contents of the machines, connections, DNS records, applications, a table, and a diagram.

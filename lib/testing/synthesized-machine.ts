@@ -3,9 +3,9 @@ import { dirname, join, posix } from "path";
 import { ConfigurationError } from "../core/errors";
 import { asCloudConfig, CloudConfigTemplate, readUserData } from "./from-text/user-data";
 import { MachineContents, SynthesizedFile } from "./machine-contents";
-import { machineText } from "./machine-text";
 import { hostnamesOf, patternOf, Pool, Scaling } from "./names";
-import { readableCloudConfig } from "./readable-cloud-config";
+import { machineText } from "./printing/machine-text";
+import { readableCloudConfig } from "./printing/readable-cloud-config";
 
 /** Properties of a machine that come from its stack. */
 export interface MachineInStack {

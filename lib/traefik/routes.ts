@@ -1,10 +1,10 @@
 import lt from "semver/functions/lt";
 import { WarningDetails } from "../core/warning-ids";
 import { isUnresolved } from "../machine/unresolved";
-import { Proxy, Served } from "../marathon/applications/proxies";
-import { PUBLIC_LABEL } from "../marathon/applications/route-labels";
-import { publicLabel, RouteModel } from "../marathon/applications/route-model";
-import { isUnroutedDatabase, Workload } from "../marathon/applications/workload";
+import { isUnroutedDatabase, Workload } from "../marathon/applications/placement/workload";
+import { Proxy, Served } from "../marathon/applications/routes/proxies";
+import { PUBLIC_LABEL } from "../marathon/applications/routes/route-labels";
+import { publicLabel, RouteModel } from "../marathon/applications/routes/route-model";
 import { IMesosMasters } from "../mesos/cluster";
 import { isVersion2 } from "./daemon/traefik-binary";
 import { definitionWarnings, unusableLabels } from "./labels/label-checks";

@@ -4,7 +4,7 @@ import { checkPort } from "../core/ports";
 import { MachineDownload } from "../machine/machine-fragment";
 import { Architecture } from "../machine/placeholders";
 import { checkSecret, Secret } from "../machine/secrets/secret";
-import { PUBLIC_ENTRY_POINT, tcpEntryPoint } from "../marathon/applications/route-labels";
+import { PUBLIC_ENTRY_POINT, tcpEntryPoint } from "../marathon/applications/routes/route-labels";
 import { checkProcess, Entry, ProcessSettings, reserve, resolveProcess } from "../settings/pass-through";
 import { traefikFlags } from "./configuration/extra-flags";
 import { checkSince, marathonSection } from "./configuration/marathon-options";

@@ -2,7 +2,7 @@ import { IConstruct } from "constructs";
 import { ApiEndpoint } from "../contracts/programs/framework-inputs";
 import { attach } from "../core/attach";
 import type { DeploymentMachine } from "./deployment-stacks";
-import type { FrameworkSecrets } from "./framework-secrets";
+import type { FrameworkSecrets } from "./secrets/framework-secrets";
 import { StepOrder } from "./step-order";
 
 /** The definitions that all stacks of an app deploy to one framework. */

@@ -5,16 +5,16 @@ import { ConfigurationError, unresolvedValue } from "../core/errors";
 import { Fn, Lazy } from "../core/terraform";
 import { OperatingSystem } from "../machine/operating-system";
 import { isUnresolved } from "../machine/unresolved";
-import { isDedicated } from "../mesos/agents/pool-selector";
+import { isDedicated } from "../mesos/agents/offers/pool-selector";
 import { IMesosMasters } from "../mesos/cluster";
 import { INodes } from "../nodes/nodes";
 import { MachineAccess } from "../remote/machine-access";
 import { Candidates } from "../remote/management-host";
 import { warnAboutUnknownHostKeys } from "../remote/unknown-host-keys";
 import { referencesInJson, renderTemplate } from "../terraform/template";
-import { AllowedSecrets } from "./allowed-secrets";
 import { DeploymentMachine } from "./deployment-stacks";
-import { FrameworkSecrets } from "./framework-secrets";
+import { AllowedSecrets } from "./secrets/allowed-secrets";
+import { FrameworkSecrets } from "./secrets/framework-secrets";
 
 /** What deployments must know about a framework. It contains no secrets. */
 export interface FrameworkFacts<Options> {

@@ -6,13 +6,13 @@ import { ITerraformDependable, TerraformResource } from "../core/terraform";
 import { shellQuote } from "../machine/files/formats";
 import { Secret } from "../machine/secrets/secret";
 import { isUnresolved } from "../machine/unresolved";
-import { Connections } from "../network/connections";
+import { Connections } from "../network/security-groups/connections";
 import { INodes } from "../nodes/nodes";
 import { ClusterSetting, ClusterSettingProps, SettingValues } from "../remote/cluster-setting";
 import { createAfter, setOwner } from "../terraform/stack-order";
 import { AppFrameworks } from "./app-frameworks";
+import { withoutReferences } from "./definitions/kept-values";
 import { DeployingService, DeploymentMachine, DeploymentStacks } from "./deployment-stacks";
-import { withoutReferences } from "./kept-values";
 import { RemovalPolicy } from "./removal-policy";
 
 /** Entry points of the programs that deploy and remove one definition. They get the `ApiEndpoint` with their input. */

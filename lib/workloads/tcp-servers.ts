@@ -3,10 +3,10 @@ import { attach } from "../core/attach";
 import { VpcSecurityGroupEgressRule, VpcSecurityGroupIngressRule } from "../core/aws";
 import { escapeRegExp } from "../core/regular-expressions";
 import { WarningDetails } from "../core/warning-ids";
-import { ConnectionRule } from "../network/connection-rule";
-import { Connections, IConnectable } from "../network/connections";
-import { Port } from "../network/port";
-import { covers, portsOf } from "../network/port-ranges";
+import { ConnectionRule } from "../network/security-groups/connection-rule";
+import { Connections, IConnectable } from "../network/security-groups/connections";
+import { Port } from "../network/security-groups/port";
+import { covers, portsOf } from "../network/security-groups/port-ranges";
 
 /** An application with a TCP route. Its functions are complete only during synthesis. */
 export interface TcpServer {

@@ -4,7 +4,7 @@ import { markAsLibraryConstruct } from "../core/lasting-path";
 import { Size } from "../core/size";
 import { ITerraformDependable, Token } from "../core/terraform";
 import { IClusterNetwork } from "../network/cluster-network";
-import { Connections, ConnectionsAttributes, IConnectable } from "../network/connections";
+import { Connections, ConnectionsAttributes, IConnectable } from "../network/security-groups/connections";
 import { createSecurityGroup, OwnMachinesProps } from "../nodes/component-nodes";
 import { INamedNodes } from "../nodes/nodes";
 import { ReadinessProbe } from "../nodes/updates/readiness-probe";

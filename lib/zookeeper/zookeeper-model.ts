@@ -22,7 +22,7 @@ import { checkVoters } from "./quorum";
 import { QuorumAuthentication, resolveQuorumAuthentication } from "./quorum-authentication";
 import type { ZooKeeperEnsembleProps } from "./zookeeper-ensemble";
 
-/** programs/update/zookeeper_health.py has the same default. */
+/** programs/update/checks/zookeeper_health.py has the same default. */
 export const DEFAULT_DATA_DIR = "/var/lib/zookeeper";
 
 /** The sandbox of the service hides some directories, or makes them read-only. */

@@ -18,7 +18,7 @@ import ssl
 import sys
 from typing import Any, Dict, Optional
 
-from programs.installed.marathon_relay import RelayHandler, RelayServer
+from programs.installed.traefik.marathon_relay import RelayHandler, RelayServer
 from programs.shared.http_client import OpenResponse, request_on
 
 ROUTING_FIELDS = (

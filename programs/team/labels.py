@@ -1,4 +1,4 @@
-"""The labels of a team's application. For Traefik, these are only the forms that lib/marathon/applications/route-labels.ts writes."""
+"""The labels of a team's application. For Traefik, these are only the forms that lib/marathon/applications/routes/route-labels.ts writes."""
 
 import re
 from typing import Dict, List, Sequence

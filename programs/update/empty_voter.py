@@ -8,10 +8,10 @@ import json
 import sys
 
 from programs.cli.status.voter_data import data_of
-from programs.update.check_errors import CheckError, PermanentError
-from programs.update.health_commands import wait_until_passed
-from programs.update.service import Service
-from programs.update.service_kinds import service_for
+from programs.update.checks.check_errors import CheckError, PermanentError
+from programs.update.checks.health_commands import wait_until_passed
+from programs.update.checks.service import Service
+from programs.update.checks.service_kinds import service_for
 
 
 def check_can_join(service):

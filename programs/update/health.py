@@ -6,7 +6,7 @@ If a step can run on any host, its input is for the first host, and has those of
 import json
 import sys
 
-from programs.update.health_commands import run_health_command
+from programs.update.checks.health_commands import run_health_command
 
 
 def main():

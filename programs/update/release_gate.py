@@ -17,7 +17,7 @@ from programs.api.releases.release_mailbox import MailboxClient
 from programs.api.frameworks.step import PAUSE, log, read_input
 from programs.shared.lock_location import ensemble_url
 from programs.shared.reminders import pause
-from programs.update.probes import host_of, port_of, port_state
+from programs.update.checks.probes import host_of, port_of, port_state
 from programs.update.release_wait import ELECTION_RISK, ReleaseInTheWay, ReleaseWait, describe_release
 
 RELEASE_FOUND, MARATHON_SILENT = 3, 4

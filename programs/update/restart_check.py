@@ -2,9 +2,9 @@
 
 from typing import Callable, List
 
-from programs.update.check_errors import AccessDenied, CheckError, NoAnswer, NotServing
-from programs.update.probes import Check
-from programs.update.service import Service  # noqa: F401
+from programs.update.checks.check_errors import AccessDenied, CheckError, NoAnswer, NotServing
+from programs.update.checks.probes import Check
+from programs.update.checks.service import Service  # noqa: F401
 
 # A member that fails fewer checks in a row can be in an election.
 FAILURES_OF_BROKEN_MEMBER = 3

@@ -1,7 +1,7 @@
 import { columns } from "../../cli/terminal/output";
 import { SynthesizedMachine } from "../../lib/testing";
-import { functionsOf } from "../../lib/testing/cluster-table";
 import { naturalCompare } from "../../lib/testing/names";
+import { functionsOf } from "../../lib/testing/printing/cluster-table";
 import { IngressRule, State } from "./state";
 
 type Rows = string[][];

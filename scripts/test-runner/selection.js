@@ -18,7 +18,9 @@ function select(highest, names) {
   const suites = names.map((name) => name.replace(/^(\.\/)?test\/|\.test\.ts$|\/$/g, ""));
   const unknown = suites.find((suite) => !FILES.some((file) => isIn(file, suite)));
   if (unknown !== undefined) {
-    throw new Error(`There is no suite ${unknown}; name a folder or a file below test, such as zookeeper or e2e/machines/closed`);
+    throw new Error(
+      `There is no suite ${unknown}; name a folder or a file below test, such as zookeeper or e2e/machines/security/closed`,
+    );
   }
 
   const isChosen = (file) => suites.length === 0 || suites.some((suite) => isIn(file, suite));

@@ -11,7 +11,9 @@ for name, text in json.load(sys.stdin):
     print(name)`;
 
 /** Two programs import packages that only machines have: kazoo, and the YAML parser of cloud-init. Suites with machines run them. */
-const LOADED = ENTRY_POINTS.filter((entry) => !["installed.protect_znodes", "update.first_boot_contents"].includes(entry));
+const LOADED = ENTRY_POINTS.filter(
+  (entry) => !["installed.security.protect_znodes", "update.first_boot_contents"].includes(entry),
+);
 
 test.each(["python3", ...OLD_PYTHONS])("%s loads every program", (python) => {
   const input = JSON.stringify(LOADED.map((entry) => [entry, pythonProgram(entry)]));

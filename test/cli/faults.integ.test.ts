@@ -30,7 +30,7 @@ import {
 import { namesOf, violationsAt } from "../support/faults/invariants";
 import { IS_LONG_RUN } from "../support/long-run";
 import { addWorkers, withWorkers } from "./deployed-stack";
-import { addMachine, download, HOST, sha256 } from "./vendor-stack";
+import { addMachine, download, HOST, sha256 } from "./software/vendor-stack";
 
 const AUTHORITY = "/c/tls/authority";
 

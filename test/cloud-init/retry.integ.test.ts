@@ -1,7 +1,7 @@
 import { program } from "../../lib/bundler/program";
 import { runWithFakes } from "../fakes/fake-commands";
 
-const SCRIPT = `set -eu; step=fetching; ATTEMPT=$TMPDIR/attempt\n${program("installed/retry.sh")}\nretry fetch || echo "$fix"`;
+const SCRIPT = `set -eu; step=fetching; ATTEMPT=$TMPDIR/attempt\n${program("installed/software/retry.sh")}\nretry fetch || echo "$fix"`;
 
 const SQV = "W: Failed to fetch http://m/InRelease  Sub-process /usr/bin/sqv returned an error code (1), error message is:";
 

@@ -70,11 +70,11 @@ describe("the golden machines have the settings of the contracts", () => {
     .join("\n");
 
   test.each([
-    ["installed.lifecycle", /\/lifecycle\.json:\s+(\{.*)/g],
+    ["installed.scaling.lifecycle", /\/lifecycle\.json:\s+(\{.*)/g],
     ["installed.read_only_api", /\/proxy\.json:\s+(\{.*)/g],
-    ["installed.task_filter", /\/task-filter\.json:\s+(\{.*)/g],
+    ["installed.traefik.task_filter", /\/task-filter\.json:\s+(\{.*)/g],
     ["installed.workload_health", /\/\w+-health\.json:\s+(\{.*)/g],
-    ["installed.write_secrets", /\/secrets\.json \(0600\):\s+(\[\n[^]*?\n +\])/g],
+    ["installed.security.write_secrets", /\/secrets\.json \(0600\):\s+(\[\n[^]*?\n +\])/g],
   ])("for %s", (program, file) => {
     const settings = [...text.matchAll(file)].map(([, json]) => checked(program, "input", JSON.parse(json)));
     expect(settings).not.toEqual([]);

@@ -7,7 +7,7 @@ import { stacksOf } from "../support/scenarios/examples";
 import { applied, arn, Call, KEY, rolesOf, wrongDecisions } from "./evaluator";
 import { STACKS } from "./stacks";
 
-const INSTALLED = join(__dirname, "../../programs/installed");
+const LIFECYCLE = join(__dirname, "../../programs/installed/scaling");
 const SECRET = arn("secretsmanager", "secret:agents-a1B2c3");
 
 const parameter = (name: string): Call => ["ssm:GetParameter", arn("ssm", `parameter/${name.replace(/^\//, "")}`)];
@@ -18,9 +18,9 @@ const pull = (repository: string) =>
   ["BatchGetImage", "GetDownloadUrlForLayer"].map((action): Call => [`ecr:${action}`, arn("ecr", `repository/${repository}`)]);
 
 /** The calls of the lifecycle service that name no other service than Auto Scaling. */
-const GROUP_ACTIONS = readdirSync(INSTALLED)
+const GROUP_ACTIONS = readdirSync(LIFECYCLE)
   .filter((file) => file.startsWith("lifecycle_"))
-  .flatMap((file) => [...readFileSync(join(INSTALLED, file), "utf8").matchAll(/\bcall\([^,]+, "(\w+)"(?!.*"monitoring")/g)])
+  .flatMap((file) => [...readFileSync(join(LIFECYCLE, file), "utf8").matchAll(/\bcall\([^,]+, "(\w+)"(?!.*"monitoring")/g)])
   .map(([, action]) => action);
 
 /** What the agent of Systems Manager needs to receive commands. */

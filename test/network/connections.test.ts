@@ -1,9 +1,9 @@
 import { Testing, Fn, Token, type TerraformStack } from "cdktf";
 import { Construct } from "constructs";
 import { ClusterNetwork, Connections, type IClusterNetwork, Port } from "../../lib/network";
-import { ComponentSecurityGroup } from "../../lib/network/component-security-group";
-import { ConnectionRule } from "../../lib/network/connection-rule";
 import { networkContextOf } from "../../lib/network/network-context";
+import { ComponentSecurityGroup } from "../../lib/network/security-groups/component-security-group";
+import { ConnectionRule } from "../../lib/network/security-groups/connection-rule";
 import { list, newStack, only, resolved, resources } from "./stack";
 
 const INGRESS = "aws_vpc_security_group_ingress_rule";

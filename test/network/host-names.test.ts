@@ -1,5 +1,5 @@
 import { Construct } from "constructs";
-import { hostnamePrefixOf } from "../../lib/network/host-names";
+import { hostnamePrefixOf } from "../../lib/network/dns/host-names";
 
 test.each([
   ["Masters", "masters"],

@@ -2,7 +2,7 @@ import { NetworkInterface } from "@cdktf/provider-aws/lib/network-interface";
 import { Fn, TerraformIterator, type TerraformStack, Testing, Token } from "cdktf";
 import { Construct } from "constructs";
 import { ClusterNetwork, type ClusterNetworkAttributes, type IClusterNetwork } from "../../lib/network";
-import { HostRecords } from "../../lib/network/host-records";
+import { HostRecords } from "../../lib/network/dns/host-records";
 import { networkContextOf } from "../../lib/network/network-context";
 import { subnetForMember } from "../../lib/network/placement";
 import { registerPrivateIp, registerHostname } from "../../lib/network/unique-names";

@@ -1,7 +1,7 @@
 import { ref, Token } from "../../lib/core/terraform";
 import { ClusterNetwork, type ClusterNetworkProps } from "../../lib/network";
-import { ComponentSecurityGroup } from "../../lib/network/component-security-group";
 import { networkContextOf } from "../../lib/network/network-context";
+import { ComponentSecurityGroup } from "../../lib/network/security-groups/component-security-group";
 import { list, newStack, only } from "./stack";
 
 function created(props: Partial<ClusterNetworkProps>) {

@@ -11,7 +11,7 @@ import {
   NodeGroup,
   ZooKeeperEnsemble,
 } from "../../lib";
-import { sharedPtrRecords } from "../../lib/network/shared-ptr-records";
+import { sharedPtrRecords } from "../../lib/network/dns/shared-ptr-records";
 import { newNetwork, newStack, Synthesized, warnings } from "../support/cluster";
 import { evaluate } from "../support/terraform/evaluate";
 

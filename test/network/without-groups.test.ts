@@ -1,8 +1,8 @@
 import { Fn, type TerraformStack, Testing, Token } from "cdktf";
 import { Construct } from "constructs";
 import { Connections, Port } from "../../lib/network";
-import { ComponentSecurityGroup } from "../../lib/network/component-security-group";
-import { ConnectionRule } from "../../lib/network/connection-rule";
+import { ComponentSecurityGroup } from "../../lib/network/security-groups/component-security-group";
+import { ConnectionRule } from "../../lib/network/security-groups/connection-rule";
 import { list, newStack } from "./stack";
 
 const INGRESS = "aws_vpc_security_group_ingress_rule";

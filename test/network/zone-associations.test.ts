@@ -3,7 +3,7 @@ import { Route53Zone } from "@cdktf/provider-aws/lib/route53-zone";
 import { Route53ZoneAssociation } from "@cdktf/provider-aws/lib/route53-zone-association";
 import { App, TerraformStack } from "cdktf";
 import { IClusterNetwork } from "../../lib";
-import { WildcardDnsZone } from "../../lib/network/wildcard-zone";
+import { WildcardDnsZone } from "../../lib/network/dns/wildcard-zone";
 import { newNetwork, newStack, Synthesized } from "../support/cluster";
 
 const [NAMES, ADDRESSES, ROUTES] = ["mesos.example.internal", "20.10.in-addr.arpa", "marathon"];

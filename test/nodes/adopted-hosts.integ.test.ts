@@ -19,7 +19,7 @@ import {
   ZooKeeperPackages,
 } from "../../lib";
 import { pythonProgram } from "../../lib/bundler/program";
-import { KEEP_VALUE, withoutReferences } from "../../lib/workloads/kept-values";
+import { KEEP_VALUE, withoutReferences } from "../../lib/workloads/definitions/kept-values";
 import { application } from "../marathon/applications/applications";
 import { newNetwork, newStack, Synthesized, warnings } from "../support/cluster";
 import { PYTHONS } from "../support/programs/pythons";

@@ -4,7 +4,7 @@ import { dirname, join } from "path";
 import { MarathonApplication, MarathonGroup, MarathonService, MesosMasters, Secret, ZooKeeperEnsemble } from "../../lib";
 import { OperatingSystem } from "../../lib/machine/operating-system";
 import { renderSecrets } from "../../lib/machine/secrets/secret-files";
-import { KEEP_VALUE } from "../../lib/workloads/kept-values";
+import { KEEP_VALUE } from "../../lib/workloads/definitions/kept-values";
 import { FakeMarathon } from "../fakes/marathon/fake-marathon";
 import { FakeMetronome } from "../fakes/metronome/fake-metronome";
 import { job, ENDPOINT as METRONOME } from "../metronome/jobs/jobs";

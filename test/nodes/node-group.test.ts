@@ -1,7 +1,7 @@
 import { Token } from "cdktf";
 import { HttpTokens, MachineAccess, MachineImage, NodeGroup, OperatingSystem, Size } from "../../lib";
 import { MachineRole } from "../../lib/machine/machine-fragment";
-import { ComponentSecurityGroup } from "../../lib/network/component-security-group";
+import { ComponentSecurityGroup } from "../../lib/network/security-groups/component-security-group";
 import { VolumeName } from "../../lib/nodes/volumes/data-volumes";
 import { newNetwork, newStack, Synthesized, warnings } from "../support/cluster";
 

@@ -1,5 +1,5 @@
 import { NodePool, Size } from "../../lib";
-import { ComponentSecurityGroup } from "../../lib/network/component-security-group";
+import { ComponentSecurityGroup } from "../../lib/network/security-groups/component-security-group";
 import { newNetwork, newStack } from "../support/cluster";
 
 export function pool(props: object = {}) {

@@ -1,6 +1,6 @@
 import { ref, TerraformStack, Token } from "cdktf";
 import { NodeGroup, NodePool, Secret } from "../../lib";
-import { ComponentSecurityGroup } from "../../lib/network/component-security-group";
+import { ComponentSecurityGroup } from "../../lib/network/security-groups/component-security-group";
 import { newNetwork, newStack, Synthesized } from "../support/cluster";
 
 const KEY = "arn:aws:kms:eu-west-1:123456789012:key/1";

@@ -2,7 +2,7 @@ import { readFileSync, writeFileSync } from "fs";
 import { join } from "path";
 import { TerraformStack, TerraformVariable } from "cdktf";
 import { MesosMasters, NodeGroup, SoftwareMirror, SynthesizedCluster, ZooKeeperEnsemble } from "../../lib";
-import { addMachine, download } from "../cli/vendor-stack";
+import { addMachine, download } from "../cli/software/vendor-stack";
 import { addFakeMirror, MIRROR_LOCATION, nodesOf } from "../fakes/vendors/fake-mirror";
 import { newNetwork, newStack, Synthesized, warnings } from "../support/cluster";
 import { SCENARIOS } from "../support/scenarios";

@@ -7,7 +7,7 @@ import { Software } from "../../lib/packages/software";
 import { missingLibrary, programWithLibrary, putProgram } from "../support/builds/mesos-build";
 
 const FILE = { url: "https://files.example.com/build.tar.gz", sha256: "5a".repeat(32) };
-const PROGRAM = join(__dirname, "../../programs/installed/check-mesos-archive.sh");
+const PROGRAM = join(__dirname, "../../programs/installed/software/check-mesos-archive.sh");
 
 type Files = Record<string, string | Buffer | undefined>;
 

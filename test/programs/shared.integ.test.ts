@@ -19,7 +19,7 @@ describe.each(PYTHONS)("with %s,", (python) => {
       "x-amz-content-sha256": empty,
     };
     const request = JSON.stringify([credentials, "us-east-1", "s3", "GET", "/test.txt", headers, empty]);
-    expect(evaluate(python, "installed.s3_copy", ['sha256_of(b"")', `aws_authorization(*${request})`])).toEqual([
+    expect(evaluate(python, "installed.software.s3_copy", ['sha256_of(b"")', `aws_authorization(*${request})`])).toEqual([
       empty,
       "AWS4-HMAC-SHA256 Credential=AKIAIOSFODNN7EXAMPLE/20130524/us-east-1/s3/aws4_request," +
         "SignedHeaders=host;range;x-amz-content-sha256;x-amz-date," +
@@ -30,7 +30,7 @@ describe.each(PYTHONS)("with %s,", (python) => {
   test("an error of AWS shows its message, and not the request that follows it", () => {
     const error = (body: string) => `with_aws_message(AwsError("", Response(403, {}, b${JSON.stringify(body)}, "Forbidden")))`;
     const bodies = ["<Message>No match</Message><Request>token</Request>", "<Message>No match\ntoken</Message>", "token"];
-    expect(evaluate(python, "installed.s3_copy", bodies.map(error))).toEqual([
+    expect(evaluate(python, "installed.software.s3_copy", bodies.map(error))).toEqual([
       "HTTP Error 403: Forbidden No match",
       "HTTP Error 403: Forbidden No match",
       "HTTP Error 403: Forbidden ",

@@ -2,7 +2,7 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { MarathonApplication, MarathonGroup, MarathonPod } from "../../lib";
-import { FileJson } from "../../lib/workloads/definition-file";
+import { FileJson } from "../../lib/workloads/definitions/definition-file";
 import { brokenRules } from "../fakes/marathon/app-rules";
 import { CAPABLE, deployed, load, Reader } from "../marathon/files/loading";
 import { warnings } from "../support/cluster";

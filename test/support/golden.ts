@@ -2,8 +2,8 @@ import { createHash } from "crypto";
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "fs";
 import { basename, dirname, join } from "path";
 import { SynthesizedCluster, SynthesizedFile, SynthesizedMachine } from "../../lib/testing";
-import { machineText } from "../../lib/testing/machine-text";
-import { namedTexts } from "../../lib/testing/yaml-text";
+import { machineText } from "../../lib/testing/printing/machine-text";
+import { namedTexts } from "../../lib/testing/printing/yaml-text";
 
 /** The folder of all golden files. */
 export const GOLDEN = join(__dirname, "..", "golden");

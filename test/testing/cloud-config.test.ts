@@ -5,7 +5,7 @@ import { parse } from "yaml";
 import { AgentScaling, MachineContent, MesosAgentPool, MesosMasters, SynthesizedCluster, ZooKeeperEnsemble } from "../../lib";
 import { CloudConfig } from "../../lib/cloud-init/cloud-config";
 import { placeholder } from "../../lib/machine/placeholders";
-import { readableCloudConfig } from "../../lib/testing/readable-cloud-config";
+import { readableCloudConfig } from "../../lib/testing/printing/readable-cloud-config";
 import { newNetwork, newStack } from "../support/cluster";
 import { largeText } from "../support/inputs/large-content";
 import { temporaryFolder } from "../support/tools";

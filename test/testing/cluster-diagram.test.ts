@@ -1,7 +1,7 @@
 import { TerraformStack } from "cdktf";
 import { MesosAgentPool, MesosMasters, NodeGroup, ZooKeeperEnsemble } from "../../lib";
 import { SynthesizedCluster, SynthesizedMachine } from "../../lib/testing";
-import { clusterDiagram } from "../../lib/testing/cluster-diagram";
+import { clusterDiagram } from "../../lib/testing/printing/cluster-diagram";
 import { newNetwork, newStack } from "../support/cluster";
 import { emptyStack, newHosts } from "../support/stacks/hosts";
 import { bookStack } from "./book-stack";

@@ -1,5 +1,5 @@
 import { SynthesizedMachine } from "../../lib/testing";
-import { clusterTable } from "../../lib/testing/cluster-table";
+import { clusterTable } from "../../lib/testing/printing/cluster-table";
 
 /** A machine with user data from EC2. JSON is valid YAML. */
 function machine(hostname: string, started: string[], files: Record<string, string>, privateIp?: string): SynthesizedMachine {

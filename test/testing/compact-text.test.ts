@@ -1,7 +1,7 @@
 import { Testing } from "cdktf";
 import fc from "fast-check";
 import { SynthesizedCluster } from "../../lib";
-import { compacted } from "../../lib/testing/compact-text";
+import { compacted } from "../../lib/testing/printing/compact-text";
 import { expandText } from "../support/formats/expand-text";
 import { IS_LONG_RUN } from "../support/long-run";
 import { twoClusters } from "../support/stacks/shared-subnets";

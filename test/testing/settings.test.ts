@@ -15,7 +15,7 @@ import {
   MetronomeService,
   SynthesizedCluster,
 } from "../../lib";
-import { namedTexts } from "../../lib/testing/yaml-text";
+import { namedTexts } from "../../lib/testing/printing/yaml-text";
 import { application, marathonWithAccess, Options, WEB } from "../marathon/applications/applications";
 
 const VALUES = {

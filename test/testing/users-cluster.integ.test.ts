@@ -9,7 +9,7 @@ import {
   SynthesizedCluster,
   ZooKeeperEnsemble,
 } from "../../lib";
-import { namedTexts } from "../../lib/testing/yaml-text";
+import { namedTexts } from "../../lib/testing/printing/yaml-text";
 import { newNetwork, newStack } from "../support/cluster";
 import { privateLines } from "./private-lines";
 

@@ -4,7 +4,7 @@ import { SoftwareMirror, SynthesizedCluster } from "../../lib";
 import { renderCloudConfig } from "../../lib/cloud-init/render";
 import { renderScript } from "../../lib/in-place-update/render-script";
 import { TraefikBinary } from "../../lib/traefik/traefik-props";
-import { addMachine, sha256 } from "../cli/vendor-stack";
+import { addMachine, sha256 } from "../cli/software/vendor-stack";
 import { missingForSandbox, Sandbox } from "../fakes/sandbox";
 import { OS } from "../fakes/sandbox/changed";
 import { missingForVendors } from "../fakes/vendors/repositories";

@@ -1,8 +1,8 @@
 import { join } from "path";
 import { TerraformVariable } from "cdktf";
 import { JenkinsMesos, MarathonApplication, MarathonGroup, MarathonPod, Secret } from "../../lib";
-import { KEEP_VALUE } from "../../lib/workloads/kept-values";
-import { plainSecretWarning } from "../../lib/workloads/plain-secrets";
+import { KEEP_VALUE } from "../../lib/workloads/definitions/kept-values";
+import { plainSecretWarning } from "../../lib/workloads/secrets/plain-secrets";
 import { newStack, warningsWithId } from "../support/cluster";
 import { savedDirectory } from "../support/inputs/user-files";
 import { needsCluster } from "./needs-cluster";

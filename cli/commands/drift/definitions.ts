@@ -5,8 +5,8 @@ import { comparison } from "../../../lib/marathon/applications/application-catal
 import { applicationsIn, definitionInput, DefinitionKind, NOUNS } from "../../../lib/marathon/applications/definition-input";
 import { POD_CATALOGUE } from "../../../lib/marathon/pods/pod-catalogue";
 import { CATALOGUE as JOB_CATALOGUE } from "../../../lib/metronome/jobs/job-catalogue";
-import type { JsonObject } from "../../../lib/workloads/definition-catalogue";
-import { comparingAllFields } from "../../../lib/workloads/file-properties";
+import type { JsonObject } from "../../../lib/workloads/definitions/definition-catalogue";
+import { comparingAllFields } from "../../../lib/workloads/definitions/file-properties";
 import { Subject } from "./findings";
 
 /** The input of a setting's removal. It has the options of the last apply, such as the timeout. */

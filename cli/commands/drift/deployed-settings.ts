@@ -1,7 +1,7 @@
 import { basename } from "node:path";
 import { EARLY_CHECK_NAME } from "../../../lib/contracts/stack/early-check";
 import type { SettingDescription } from "../../../lib/contracts/stack/setting-description";
-import type { JsonObject } from "../../../lib/workloads/definition-catalogue";
+import type { JsonObject } from "../../../lib/workloads/definitions/definition-catalogue";
 import { Cluster, DeployedStack, Nodes } from "../../cluster/cluster";
 import { Framework, frameworksOf } from "../../cluster/frameworks";
 import { History, historyOf, valueOf, withKey } from "../../cluster/state";

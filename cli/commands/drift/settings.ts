@@ -1,6 +1,6 @@
 import { pythonProgram } from "../../../lib/bundler/program";
 import { scriptFor } from "../../../lib/contracts/programs/program-call";
-import type { JsonObject } from "../../../lib/workloads/definition-catalogue";
+import type { JsonObject } from "../../../lib/workloads/definitions/definition-catalogue";
 import { ClusterMachine } from "../../cluster/cluster-machine";
 import { clientOn, onAnyMachine } from "../../cluster/frameworks";
 import { runProgram, runScript, systemOf } from "../../cluster/remote";

@@ -1,7 +1,7 @@
 import { Construct } from "constructs";
 import { checkLater } from "../../core/check-later";
 import { ConfigurationError, ErrorDetails } from "../../core/errors";
-import { Connections } from "../../network/connections";
+import { Connections } from "../../network/security-groups/connections";
 import { HttpsEntrance } from "../../nodes/https-entrance";
 import { INodes } from "../../nodes/nodes";
 import { JenkinsHttps } from "../jenkins-mesos-props";

@@ -1,5 +1,5 @@
 import { ConfigurationError } from "../../core/errors";
-import { checkHttpsAddress } from "../../network/https-address";
+import { checkHttpsAddress } from "../../network/load-balancers/https-address";
 import { checkValue, conflicts } from "../../settings/check-value";
 import { literal, text } from "../../settings/value-types";
 import { SYSTEMD_SINCE } from "../controller/pass-through";

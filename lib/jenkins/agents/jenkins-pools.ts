@@ -1,8 +1,8 @@
 import { Construct } from "constructs";
-import { isDedicated } from "../../mesos/agents/pool-selector";
+import { isDedicated } from "../../mesos/agents/offers/pool-selector";
 import { IMesosAgentPool } from "../../mesos/cluster";
-import { ConnectionRule } from "../../network/connection-rule";
-import { Port } from "../../network/port";
+import { ConnectionRule } from "../../network/security-groups/connection-rule";
+import { Port } from "../../network/security-groups/port";
 import { INodes } from "../../nodes/nodes";
 import { javaForJenkins } from "../controller/java-for-jenkins";
 import type { JenkinsMesos } from "../jenkins-mesos";

@@ -1,16 +1,16 @@
 import { Findings } from "../../core/check-later";
 import { ErrorDetails } from "../../core/errors";
 import { Warning, WarningDetails, withId } from "../../core/warning-ids";
-import { isDedicated } from "../../mesos/agents/pool-selector";
+import { isDedicated } from "../../mesos/agents/offers/pool-selector";
 import { IMesosAgentPool, IMesosMasters, canHaveAttribute, lacksDocker } from "../../mesos/cluster";
 import { includesImage, parseRepository } from "../../mesos/containers/ecr-repositories";
 import { dockerPrivilegeWarning, dockerRootWarning } from "../../mesos/security/docker-root";
 import { INodes } from "../../nodes/nodes";
-import { shareRole } from "../../workloads/framework-secrets";
-import { gpuRequirements } from "../../workloads/gpu-offers";
-import { AgentRequirements, matchAgents } from "../../workloads/matching-agents";
 import { canEverRun } from "../../workloads/needs/task-needs";
-import { matchRoles, UsableRoles } from "../../workloads/role-checks";
+import { gpuRequirements } from "../../workloads/placement/gpu-offers";
+import { AgentRequirements, matchAgents } from "../../workloads/placement/matching-agents";
+import { matchRoles, UsableRoles } from "../../workloads/placement/role-checks";
+import { shareRole } from "../../workloads/secrets/framework-secrets";
 import { JenkinsAgentNetworking } from "./agent-template";
 import { AgentTemplate } from "./agent-template-model";
 

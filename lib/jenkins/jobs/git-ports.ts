@@ -1,7 +1,7 @@
 import { IConstruct } from "constructs";
 import { WarningDetails } from "../../core/warning-ids";
-import { blockedPorts } from "../../network/blocked-ports";
-import { IConnectable } from "../../network/connections";
+import { blockedPorts } from "../../network/security-groups/blocked-ports";
+import { IConnectable } from "../../network/security-groups/connections";
 import { gitPort } from "./git-url";
 import { JenkinsPipeline } from "./pipeline";
 

@@ -50,7 +50,11 @@ export function renderSecrets({ operatingSystem, secretFiles, volumes }: Machine
   return {
     files: [
       { path: SECRETS_FILE, mode: "0600", content: description(secretFiles) },
-      pythonFile(operatingSystem, SECRETS_SCRIPT, readsFiles ? "installed.write_host_secrets" : "installed.write_secrets"),
+      pythonFile(
+        operatingSystem,
+        SECRETS_SCRIPT,
+        readsFiles ? "installed.security.write_host_secrets" : "installed.security.write_secrets",
+      ),
     ],
     units: [
       {

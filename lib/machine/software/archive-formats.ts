@@ -40,7 +40,7 @@ export function isZip(download: MachineDownload): boolean {
 }
 
 /** The shell function `zip_to_tar`, which the first boot and updates share. */
-export const ZIP_TO_TAR = program("installed/zip-to-tar.sh").trimEnd();
+export const ZIP_TO_TAR = program("installed/software/zip-to-tar.sh").trimEnd();
 
 /** Names of the packages that a machine needs to unpack its downloads. */
 export function unpackers(downloads: readonly MachineDownload[], os: OperatingSystem): string[] {

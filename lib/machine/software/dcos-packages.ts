@@ -4,7 +4,7 @@ import { shellQuote } from "../files/formats";
 import { DcosDownload, DcosPackage, Download, MachineDownload } from "../machine-fragment";
 
 /** The shell functions that the first boot and updates share. */
-export const DCOS_FUNCTIONS = program("installed/dcos-packages.sh").trimEnd();
+export const DCOS_FUNCTIONS = program("installed/software/dcos-packages.sh").trimEnd();
 
 /** A file with packages of DC/OS: the installer, or one package. A machine downloads it once. */
 export interface DcosFile {

@@ -10,8 +10,8 @@ export const MIRRORED_PACKAGES = "/usr/local/sbin/mirrored-packages";
 /** Has the downloaded packages during an installation. */
 export const MIRRORED_FOLDER = "/var/cache/mirrored-packages";
 
-const FETCH = program("installed/mirrored-packages.sh");
-const APT_SOURCE = program("installed/mirrored-source.sh");
+const FETCH = program("installed/software/mirrored-packages.sh");
+const APT_SOURCE = program("installed/software/mirrored-source.sh");
 
 export function mirroredPackages({ packages }: MachineConfig): Package[] {
   return packages.filter(({ isMirrored }) => isMirrored === true);

@@ -2,7 +2,7 @@ import { program } from "../../bundler/program";
 import { MachineDownload, ReleaseDownload } from "../machine-fragment";
 
 /** The shell function `listed_checksum`, which the first boot and updates share. */
-export const LISTED_CHECKSUM = program("installed/listed-checksum.sh").trimEnd();
+export const LISTED_CHECKSUM = program("installed/software/listed-checksum.sh").trimEnd();
 
 export function isRelease(download: MachineDownload): download is ReleaseDownload {
   return download.kind === "release";

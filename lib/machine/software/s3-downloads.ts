@@ -22,7 +22,7 @@ export function s3Downloads({ downloads }: MachineConfig): Array<Pick<Download, 
 
 /** Uses only Python, because images contain no AWS CLI, and curl cannot sign requests on old systems. */
 export function s3CopyFile(os: OperatingSystem): MachineFile {
-  return pythonFile(os, S3_COPY, "installed.s3_copy");
+  return pythonFile(os, S3_COPY, "installed.software.s3_copy");
 }
 
 /** Adds the program to a machine that has downloads from S3 or stored files. */

@@ -2,10 +2,10 @@ import { ConfigurationError } from "../../core/errors";
 import { Secret } from "../../machine/secrets/secret";
 import { isUnresolved } from "../../machine/unresolved";
 import { mebibytes, number, seconds, text } from "../../settings/value-types";
-import { checkConstraint, Constraint } from "../../workloads/constraints";
-import { Json, JsonObject } from "../../workloads/definition-catalogue";
-import { checkTextMaps, DefinitionWriter, omitUndefined } from "../../workloads/definition-writer";
-import { withUnknownFields } from "../../workloads/file-properties";
+import { Json, JsonObject } from "../../workloads/definitions/definition-catalogue";
+import { checkTextMaps, DefinitionWriter, omitUndefined } from "../../workloads/definitions/definition-writer";
+import { withUnknownFields } from "../../workloads/definitions/file-properties";
+import { checkConstraint, Constraint } from "../../workloads/placement/constraints";
 import { hasLastingVolume } from "../volumes/keeps-data";
 import { CATALOGUE } from "./application-catalogue";
 import { MarathonPortDefinition } from "./application-fields";
@@ -13,7 +13,7 @@ import { MarathonApplicationOptions } from "./application-options";
 import { containerFields } from "./container-definition";
 import { checkDefinition, checkHealthChecks, checkReadiness, healthCheckDefinition } from "./health-definition";
 import { MarathonNetwork } from "./network";
-import { Proxy } from "./proxies";
+import { applicationWorkload, isPinnedByVolume, Workload } from "./placement/workload";
 import {
   canSpread,
   ReleaseDefaults,
@@ -22,10 +22,10 @@ import {
   spreadOverZones,
   withResilientDefaults,
 } from "./resilient-defaults";
-import { withRouteLabels } from "./route-labels";
-import { resolveRoutes, resolveTcpRoutes } from "./route-model";
-import { addressVariables, TcpAddress } from "./tcp-routes";
-import { applicationWorkload, isPinnedByVolume, Workload } from "./workload";
+import { Proxy } from "./routes/proxies";
+import { withRouteLabels } from "./routes/route-labels";
+import { resolveRoutes, resolveTcpRoutes } from "./routes/route-model";
+import { addressVariables, TcpAddress } from "./routes/tcp-routes";
 
 /** What the JSON of an application depends on. */
 export interface MarathonCapabilities {

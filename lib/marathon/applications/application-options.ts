@@ -16,10 +16,10 @@ import {
   MarathonReadinessCheck,
   VolumeFields,
 } from "./application-fields";
-import { MarathonConstraint } from "./constraint";
 import { MarathonContainerType } from "./field-types";
 import { MarathonNetwork } from "./network";
-import { MarathonRoute } from "./route-options";
+import { MarathonConstraint } from "./placement/constraint";
+import { MarathonRoute } from "./routes/route-options";
 
 /**
  * Definition of an application, by Marathon's names. All versions since 1.3 support the properties, unless stated otherwise. A property that the

@@ -4,9 +4,9 @@ import { IdIndex } from "../../workloads/id-index";
 import { ApplicationModel } from "./application-model";
 import { MarathonApplicationOptions } from "./application-options";
 import { Declared } from "./declared-ids";
-import { GroupModel } from "./group-model";
-import { TcpAddress } from "./tcp-routes";
-import { Workload } from "./workload";
+import { GroupModel } from "./groups/group-model";
+import { Workload } from "./placement/workload";
+import { TcpAddress } from "./routes/tcp-routes";
 
 interface Deployed {
   readonly id: string;

@@ -1,7 +1,7 @@
 import { integer, mebibytes, text } from "../../settings/value-types";
-import { JAVA_EXPRESSION } from "../../workloads/constraints";
-import { JsonObject } from "../../workloads/definition-catalogue";
-import { DefinitionWriter, omitUndefined } from "../../workloads/definition-writer";
+import { JsonObject } from "../../workloads/definitions/definition-catalogue";
+import { DefinitionWriter, omitUndefined } from "../../workloads/definitions/definition-writer";
+import { JAVA_EXPRESSION } from "../../workloads/placement/constraints";
 import { volumeEntries } from "../volumes/volume-entries";
 import { MarathonLinuxInfo, MarathonPersistentVolume, MarathonPortMapping } from "./application-fields";
 import { MarathonContainer, MarathonVolume } from "./application-options";

@@ -1,6 +1,6 @@
 import satisfies from "semver/functions/satisfies";
-import { Json, JsonObject } from "../../workloads/definition-catalogue";
-import { comparingAllFields } from "../../workloads/file-properties";
+import { Json, JsonObject } from "../../workloads/definitions/definition-catalogue";
+import { comparingAllFields } from "../../workloads/definitions/file-properties";
 import { POD_CATALOGUE } from "../pods/pod-catalogue";
 import { CATALOGUE } from "./application-catalogue";
 

@@ -1,7 +1,7 @@
 import { MAX_PORT } from "../../core/ports";
 import { integer, seconds } from "../../settings/value-types";
-import { JsonObject } from "../../workloads/definition-catalogue";
-import { DefinitionWriter } from "../../workloads/definition-writer";
+import { JsonObject } from "../../workloads/definitions/definition-catalogue";
+import { DefinitionWriter } from "../../workloads/definitions/definition-writer";
 import { MarathonHealthCheck, MarathonReadinessCheck } from "./application-fields";
 import { MarathonApplicationOptions, MarathonCheck } from "./application-options";
 import { MarathonHealthCheckProtocol } from "./field-types";

@@ -1,10 +1,10 @@
 export * from "./application-fields";
 export * from "./application-options";
-export { MarathonConstraint } from "./constraint";
+export { MarathonConstraint } from "./placement/constraint";
 export * from "./field-types";
-export * from "./group-options";
+export * from "./groups/group-options";
 export * from "./marathon-application";
 export { MarathonDeploymentOptions, MarathonFileOptions } from "./marathon-deployment";
-export * from "./marathon-group";
+export * from "./groups/marathon-group";
 export * from "./network";
-export * from "./route-options";
+export * from "./routes/route-options";

@@ -3,8 +3,8 @@ import { ITerraformDependable, TerraformResource } from "../../core/terraform";
 import { checkProperties } from "../../properties/check-properties";
 import { checkValue } from "../../settings/check-value";
 import { readJsonFile } from "../../settings/user-file";
-import { DefinitionFile, loadExport, lowerCaseKeys } from "../../workloads/definition-file";
-import { filePartsOf } from "../../workloads/file-properties";
+import { DefinitionFile, loadExport, lowerCaseKeys } from "../../workloads/definitions/definition-file";
+import { filePartsOf } from "../../workloads/definitions/file-properties";
 import { requireApi } from "../../workloads/framework-api";
 import { TaskConnections } from "../../workloads/needs/task-connections";
 import { TaskNeeds } from "../../workloads/needs/task-needs";
@@ -14,8 +14,8 @@ import { checkRoutedIds, idInFile } from "../files/file-routes";
 import type { IMarathonService } from "../marathon-service";
 import { ADDRESS, checkApplicationMaps, resolveApplication } from "./application-model";
 import { MarathonApplicationOptions } from "./application-options";
-import { firstTcpHost, firstUrl } from "./application-urls";
 import { deploy, fileOptions, MarathonDeploymentOptions, MarathonFileOptions } from "./marathon-deployment";
+import { firstTcpHost, firstUrl } from "./routes/application-urls";
 
 /** An application of a Marathon service: one of the library's, or an existing one. */
 export interface IMarathonApplication extends IConstruct {

@@ -4,26 +4,26 @@ import type { Duration } from "../../core/duration";
 import { ITerraformDependable, TerraformResource } from "../../core/terraform";
 import { Secret } from "../../machine/secrets/secret";
 import { wholeSeconds } from "../../settings/value-types";
-import { JsonObject } from "../../workloads/definition-catalogue";
+import { JsonObject } from "../../workloads/definitions/definition-catalogue";
 import { Deployment } from "../../workloads/framework-api";
 import { provideNeeds } from "../../workloads/needs/provide-needs";
 import { TaskNeeds } from "../../workloads/needs/task-needs";
 import { RemovalPolicy } from "../../workloads/removal-policy";
-import { deployWithSecrets, warnWithoutSecretStore } from "../../workloads/secret-deployment";
+import { deployWithSecrets, warnWithoutSecretStore } from "../../workloads/secrets/secret-deployment";
 import { MarathonApi } from "../marathon-api";
 import { IMarathonService } from "../marathon-service";
 import { POD_CATALOGUE } from "../pods/pod-catalogue";
 import { dataWarnings } from "../volumes/data-warnings";
 import { comparison } from "./application-catalogue";
 import { ApplicationModel } from "./application-model";
-import { addUrlsToOutput, listedUrlsOf } from "./application-urls";
-import { dcosAddressWarning } from "./dcos-addresses";
 import { definitionInput, DefinitionKind, inOrderOfIds, NOUNS } from "./definition-input";
-import { addToRouting } from "./proxies";
-import { MarathonRoute } from "./route-options";
-import { addToTcpServers, unconnectedHosts } from "./tcp-hosts";
-import { checkTcp } from "./tcp-routes";
-import { checkWorkload, requirementsWithRoles } from "./workload-checks";
+import { checkWorkload, requirementsWithRoles } from "./placement/workload-checks";
+import { addUrlsToOutput, listedUrlsOf } from "./routes/application-urls";
+import { dcosAddressWarning } from "./routes/dcos-addresses";
+import { addToRouting } from "./routes/proxies";
+import { MarathonRoute } from "./routes/route-options";
+import { addToTcpServers, unconnectedHosts } from "./routes/tcp-hosts";
+import { checkTcp } from "./routes/tcp-routes";
 
 /** Options for deploying an application, a group, or a pod. */
 export interface MarathonDeploymentOptions {

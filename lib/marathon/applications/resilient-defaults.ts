@@ -2,17 +2,17 @@ import { Duration } from "../../core/duration";
 import { indexOfPort } from "../../core/ports";
 import { WarningDetails } from "../../core/warning-ids";
 import { isUnresolved } from "../../machine/unresolved";
-import { STORE_ATTRIBUTE } from "../../mesos/agents/instance-store";
+import { STORE_ATTRIBUTE } from "../../mesos/agents/disks/instance-store";
 import { IMesosAgentPool } from "../../mesos/cluster";
 import { ANY_EC2_NAME } from "../../nodes/auto-scaling/possible-names";
-import { Json, JsonObject, lazyJson } from "../../workloads/definition-catalogue";
+import { Json, JsonObject, lazyJson } from "../../workloads/definitions/definition-catalogue";
 import { keepsData, keepsDataOnAgent } from "../volumes/keeps-data";
 import { MarathonHealthCheck } from "./application-fields";
 import type { ApplicationModel } from "./application-model";
 import { MarathonApplicationOptions, MarathonUpgradeStrategy } from "./application-options";
-import { MarathonConstraint } from "./constraint";
 import { MarathonHealthCheckProtocol, MarathonPortProtocol } from "./field-types";
-import { isPinnedByVolume, Workload } from "./workload";
+import { MarathonConstraint } from "./placement/constraint";
+import { isPinnedByVolume, Workload } from "./placement/workload";
 
 /** What the defaults of `resilientApplications` must know about the cluster. */
 export interface Resilience {

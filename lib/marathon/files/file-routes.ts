@@ -1,7 +1,7 @@
 import { posix } from "node:path";
 import { ConfigurationError } from "../../core/errors";
 import { suggest } from "../../core/suggest";
-import { lowerCaseKeys } from "../../workloads/definition-file";
+import { lowerCaseKeys } from "../../workloads/definitions/definition-file";
 import type { MarathonFileOptions } from "../applications/marathon-deployment";
 
 /** The absolute ID of a definition that has not been checked yet. */

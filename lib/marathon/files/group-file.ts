@@ -1,7 +1,7 @@
-import { DefinitionFile, lowerCaseKeys } from "../../workloads/definition-file";
-import { loadAll } from "../../workloads/invalid-definitions";
+import { DefinitionFile, lowerCaseKeys } from "../../workloads/definitions/definition-file";
+import { loadAll } from "../../workloads/definitions/invalid-definitions";
 import { resolveApplication } from "../applications/application-model";
-import { checkRoles } from "../applications/workload-roles";
+import { checkRoles } from "../applications/placement/workload-roles";
 import type { MarathonApi } from "../marathon-api";
 import { readApplication } from "./application-file";
 import { idInFile } from "./file-routes";

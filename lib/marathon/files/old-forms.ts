@@ -1,6 +1,6 @@
 import satisfies from "semver/functions/satisfies";
-import { DefinitionFile, FileJson, UnknownField } from "../../workloads/definition-file";
-import { DEFAULT_BRIDGE } from "../../workloads/matching-agents";
+import { DefinitionFile, FileJson, UnknownField } from "../../workloads/definitions/definition-file";
+import { DEFAULT_BRIDGE } from "../../workloads/placement/matching-agents";
 import { MarathonCapabilities } from "../applications/application-model";
 
 /** Marathon unpacks only these files of `uris`, but all of `fetch`. */

@@ -1,7 +1,7 @@
 import { isUnresolved } from "../../machine/unresolved";
 import { number, text } from "../../settings/value-types";
-import { FileJson } from "../../workloads/definition-file";
-import { DefinitionWriter } from "../../workloads/definition-writer";
+import { FileJson } from "../../workloads/definitions/definition-file";
+import { DefinitionWriter } from "../../workloads/definitions/definition-writer";
 import { POD_CATALOGUE } from "./pod-catalogue";
 
 const NAME = text(/^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$/, "at most 63 lowercase letters, digits, and inner dashes", "web");

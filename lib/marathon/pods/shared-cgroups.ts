@@ -1,8 +1,8 @@
 import satisfies from "semver/functions/satisfies";
 import { ErrorDetails } from "../../core/errors";
 import { WarningDetails } from "../../core/warning-ids";
-import { Agents } from "../../workloads/agent-values";
-import { FileJson } from "../../workloads/definition-file";
+import { FileJson } from "../../workloads/definitions/definition-file";
+import { Agents } from "../../workloads/placement/agent-values";
 
 /** Why a pod starts containers that share the cgroup of their parent. */
 export function sharingOf(id: string, pod: FileJson, version: string): ErrorDetails | undefined {

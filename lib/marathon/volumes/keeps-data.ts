@@ -1,6 +1,6 @@
 /** Decides which applications and pods are databases. A new version can convert their files, so nothing rolls them back by default. */
-import { isHostname } from "../../workloads/constraints";
-import { AgentRequirements } from "../../workloads/matching-agents";
+import { isHostname } from "../../workloads/placement/constraints";
+import { AgentRequirements } from "../../workloads/placement/matching-agents";
 import { MarathonApplicationOptions, MarathonContainer } from "../applications/application-options";
 
 export function keepsData(options: MarathonApplicationOptions): boolean {

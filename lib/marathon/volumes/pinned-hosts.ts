@@ -1,10 +1,10 @@
 import { isUnresolved } from "../../machine/unresolved";
 import { IMesosAgentPool } from "../../mesos/cluster";
-import { valuesOf } from "../../workloads/agent-values";
-import { isHostname } from "../../workloads/constraints";
-import { FileJson } from "../../workloads/definition-file";
-import { matchAgents } from "../../workloads/matching-agents";
-import type { Workload } from "../applications/workload";
+import { FileJson } from "../../workloads/definitions/definition-file";
+import { valuesOf } from "../../workloads/placement/agent-values";
+import { isHostname } from "../../workloads/placement/constraints";
+import { matchAgents } from "../../workloads/placement/matching-agents";
+import type { Workload } from "../applications/placement/workload";
 
 /** Whether the next task must start on the same machine: it has a persistent volume, or its constraints leave no spare agent. */
 export function isPinned(workload: Workload, definition: FileJson, pools: readonly IMesosAgentPool[]): boolean {

@@ -1,5 +1,5 @@
 import { posix } from "node:path";
-import { FileJson } from "../../workloads/definition-file";
+import { FileJson } from "../../workloads/definitions/definition-file";
 
 /** A folder that a container gets from outside of its image. */
 export interface Mount {

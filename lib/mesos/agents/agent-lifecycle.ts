@@ -42,7 +42,7 @@ export function agentLifecycleRole(path: string, props: AgentLifecycleProps): Ma
     name: path,
     configure: (machine) => ({
       files: [
-        pythonFile(os, LIFECYCLE_SCRIPT, "installed.lifecycle"),
+        pythonFile(os, LIFECYCLE_SCRIPT, "installed.scaling.lifecycle"),
         { path: LIFECYCLE_SETTINGS, content: `${jsonText(settings(props, machine))}\n` },
       ],
       units: [{ name: LIFECYCLE_UNIT, content: unit(props), startsFirst: true }],
@@ -88,7 +88,7 @@ function unit({ os, model, graceSeconds }: AgentLifecycleProps): string {
   });
 }
 
-/** The input of programs/installed/lifecycle.py. */
+/** The input of programs/installed/scaling/lifecycle.py. */
 function settings({ model, group, graceSeconds }: AgentLifecycleProps, machine: MachineFacts): LifecycleSettings {
   const agent = `${model.packages.agentServiceName}.service`;
   const { namespace, metricName, unit: metricUnit, dimension } = allocationMetric(group);

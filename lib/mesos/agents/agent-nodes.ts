@@ -1,7 +1,7 @@
 import { Construct } from "constructs";
 import { ConfigurationError } from "../../core/errors";
 import { HIDDEN_BY_SANDBOX } from "../../machine/services/sandbox";
-import { hostnamePrefixOf } from "../../network/host-names";
+import { hostnamePrefixOf } from "../../network/dns/host-names";
 import { AutoScalingNodes } from "../../nodes/auto-scaling/auto-scaling-nodes";
 import { checkNoMachineOptions, checkNotScaling, machineOptions, OWN_NODES, requireNetwork } from "../../nodes/component-nodes";
 import { followDefaultsOf } from "../../nodes/defaults/machine-defaults";

@@ -1,8 +1,8 @@
 import { Construct } from "constructs";
 import { markAsLibraryConstruct } from "../../core/lasting-path";
 import { checkPort } from "../../core/ports";
-import { Connections, ConnectionsAttributes } from "../../network/connections";
-import { Port } from "../../network/port";
+import { Connections, ConnectionsAttributes } from "../../network/security-groups/connections";
+import { Port } from "../../network/security-groups/port";
 import { IMesosMasters, IMesosAgentPool } from "../cluster";
 
 /** Attributes of imported agents. */

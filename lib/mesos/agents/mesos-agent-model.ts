@@ -25,9 +25,9 @@ import { clientConnection, SecurityModel } from "../security/security-model";
 import { taskFirewallFeature } from "../security/task-firewall";
 import { checkPasswordNotLogged, ZkConnection } from "../security/zk-authentication";
 import { AgentHardware } from "./agent-hardware";
-import { agentOffer, AgentOffer } from "./agent-offer";
 import { agentWarnings } from "./agent-warnings";
 import type { MesosAgentPoolProps } from "./mesos-agent-pool-props";
+import { agentOffer, AgentOffer } from "./offers/agent-offer";
 
 /** Machines, masters, and security of agents. */
 export interface AgentContext {

@@ -12,7 +12,7 @@ import { ContainerLogger } from "../modules/container-logger";
 import { Oversubscription } from "../modules/oversubscription";
 import { MesosResources } from "../resources/mesos-resources";
 import { TaskMetadata } from "../security/task-metadata";
-import { MesosMountDisk } from "./mount-disks";
+import { MesosMountDisk } from "./disks/mount-disks";
 
 /** Properties of `MesosAgentPool`. */
 export interface MesosAgentPoolProps extends MesosAgentPoolOptions {

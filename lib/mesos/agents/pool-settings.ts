@@ -15,16 +15,16 @@ import { mastersCanDrain } from "../operator-api/agent-draining";
 import { GuardedPort } from "../security/local-firewall";
 import { withAgentDefaults } from "./agent-defaults";
 import { agentHardware } from "./agent-hardware";
-import { zoneSettings } from "./agent-zones";
-import { ecrAccess } from "./ecr-access";
+import { instanceStoreSettings } from "./disks/instance-store";
+import { withMountDisks } from "./disks/mount-disks";
+import { ecrAccess } from "./images/ecr-access";
 import { inheritPackages } from "./inherited-packages";
-import { instanceStoreSettings } from "./instance-store";
 import { LateChanges, LateSettings } from "./late-settings";
 import { MesosAgentModel, resolveAgents } from "./mesos-agent-model";
 import type { MesosAgentPool } from "./mesos-agent-pool";
 import { MesosAgentPoolProps } from "./mesos-agent-pool-props";
-import { withMountDisks } from "./mount-disks";
-import { dedicatedSettings } from "./pool-selector";
+import { zoneSettings } from "./offers/agent-zones";
+import { dedicatedSettings } from "./offers/pool-selector";
 
 /** The model of a pool, and what else its properties resolve to. */
 export interface PoolSettings {

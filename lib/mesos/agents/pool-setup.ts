@@ -1,18 +1,18 @@
-import { ConnectionRule } from "../../network/connection-rule";
-import { Connections } from "../../network/connections";
-import { Port } from "../../network/port";
+import { ConnectionRule } from "../../network/security-groups/connection-rule";
+import { Connections } from "../../network/security-groups/connections";
+import { Port } from "../../network/security-groups/port";
 import { MachineContent } from "../../nodes/content/machine-content";
 import { drainDuringRollout, graceSeconds } from "../operator-api/agent-draining";
 import { watchLeavingAgents } from "../operator-api/leaving-agents";
 import { openMetadataToContainers } from "../security/container-metadata";
-import { protectAgentDisks } from "./agent-assets";
 import { WORK_VOLUME } from "./agent-hardware";
 import { agentLifecycleRole } from "./agent-lifecycle";
-import { addInstanceStore } from "./instance-store";
+import { protectAgentDisks } from "./disks/agent-assets";
+import { addInstanceStore } from "./disks/instance-store";
 import { MesosAgentModel } from "./mesos-agent-model";
 import type { MesosAgentPool } from "./mesos-agent-pool";
 import { MesosAgentPoolProps } from "./mesos-agent-pool-props";
-import { PoolFacts } from "./pool-facts";
+import { PoolFacts } from "./offers/pool-facts";
 import { PoolSettings } from "./pool-settings";
 
 /** Connects the agents to the masters, to ZooKeeper, and to operators. Frameworks add the rules for tasks. */

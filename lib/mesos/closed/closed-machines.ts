@@ -4,7 +4,7 @@ import { Annotations } from "../../core/terraform";
 import { warn } from "../../core/warnings";
 import { isUnresolved } from "../../machine/unresolved";
 import { IClusterNetwork } from "../../network/cluster-network";
-import { sharedPtrRecords } from "../../network/shared-ptr-records";
+import { sharedPtrRecords } from "../../network/dns/shared-ptr-records";
 import { INodes } from "../../nodes/nodes";
 import { metadataFirewall } from "../security/local-firewall";
 import { ClosedCluster } from "./closed-cluster";

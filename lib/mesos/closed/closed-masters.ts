@@ -93,7 +93,7 @@ function protectedZnodes(os: OperatingSystem): MachineFragment {
   });
   return {
     packages: [{ name: "python3-kazoo" }],
-    files: [pythonFile(os, PROGRAM, "installed.protect_znodes")],
+    files: [pythonFile(os, PROGRAM, "installed.security.protect_znodes")],
     units: [{ name: `${SERVICE}.service`, content }],
     services: [{ name: SERVICE, state: "started" }],
   };

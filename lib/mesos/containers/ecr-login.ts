@@ -11,7 +11,7 @@ import { imagePullers } from "./docker-registries";
 
 const NAME = "ecr-login";
 const SCRIPT = `/usr/local/sbin/${NAME}`;
-const PROGRAM = program("installed/ecr-login.sh");
+const PROGRAM = program("installed/security/ecr-login.sh");
 const CURL_HOME = `/etc/mesos-constructs/${NAME}`;
 const TOKENS = `/run/${NAME}`;
 

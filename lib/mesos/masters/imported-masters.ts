@@ -2,7 +2,7 @@ import { Construct } from "constructs";
 import { markAsLibraryConstruct } from "../../core/lasting-path";
 import { checkPort } from "../../core/ports";
 import { IClusterNetwork } from "../../network/cluster-network";
-import { Connections, ConnectionsAttributes } from "../../network/connections";
+import { Connections, ConnectionsAttributes } from "../../network/security-groups/connections";
 import { MachineDefaultsProps, withDefaults } from "../../nodes/defaults/machine-defaults";
 import { IZooKeeperEnsemble } from "../../zookeeper/zookeeper-ensemble";
 import { checkZkPath } from "../checks";

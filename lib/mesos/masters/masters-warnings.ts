@@ -2,7 +2,7 @@ import { checkLater } from "../../core/check-later";
 import { Annotations } from "../../core/terraform";
 import { warnAll } from "../../core/warnings";
 import { idleWarning } from "../../machine/services/keep-alive";
-import { warnAboutZonesOfOtherClusters } from "../../network/zone-owners";
+import { warnAboutZonesOfOtherClusters } from "../../network/dns/zone-owners";
 import { warnAboutDiscontinuedRepository } from "../../packages/package-repository";
 import { warnAboutFewVoters } from "../../zookeeper/quorum";
 import { warnAboutKeptUrls } from "../cluster-checks";

@@ -1,7 +1,7 @@
 import { Construct } from "constructs";
 import { ITerraformDependable } from "../../core/terraform";
 import { IClusterNetwork } from "../../network/cluster-network";
-import { Connections } from "../../network/connections";
+import { Connections } from "../../network/security-groups/connections";
 import { createSecurityGroup } from "../../nodes/component-nodes";
 import { addOutput, ConnectCommands } from "../../nodes/component-outputs";
 import { INamedNodes } from "../../nodes/nodes";

@@ -1,7 +1,7 @@
 import { Construct } from "constructs";
 import { TerraformResource, TerraformStack } from "../../core/terraform";
-import { ComponentSecurityGroup } from "../../network/component-security-group";
-import { ConnectionRule } from "../../network/connection-rule";
+import { ComponentSecurityGroup } from "../../network/security-groups/component-security-group";
+import { ConnectionRule } from "../../network/security-groups/connection-rule";
 import { ManagementHost } from "../../remote/management-host";
 import { addDependency } from "../../terraform/dependencies";
 import type { IMesosMasters } from "../cluster";

@@ -8,7 +8,7 @@ import { isUnresolved } from "../../machine/unresolved";
 import { checkProperties } from "../../properties/check-properties";
 import { checkUnique, checkValue, ValueType } from "../../settings/check-value";
 import { literal, text } from "../../settings/value-types";
-import { hasInstanceStore } from "../agents/instance-store";
+import { hasInstanceStore } from "../agents/disks/instance-store";
 import { IMesosMasters } from "../cluster";
 import { isAtLeast } from "../flags/mesos-build";
 import { MesosResource, MesosResources } from "../resources/mesos-resources";

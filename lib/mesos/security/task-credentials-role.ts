@@ -20,7 +20,7 @@ const ADDRESS = "169.254.170.2";
 /** Port 80 stays free for tasks. Only root can listen on this port while the service restarts. */
 const PORT = 679;
 
-/** The input of programs/installed/task_credentials.py. */
+/** The input of programs/installed/security/task_credentials.py. */
 export interface TaskCredentialsSettings {
   readonly address: string;
   readonly port: number;
@@ -35,7 +35,7 @@ export function taskCredentialsRole(path: string, os: OperatingSystem, dockerSoc
     configure: () => ({
       packages: [{ name: "nftables" }],
       files: [
-        pythonFile(os, PROGRAM, "installed.task_credentials"),
+        pythonFile(os, PROGRAM, "installed.security.task_credentials"),
         { path: SETTINGS, content: `${jsonText(settings)}\n` },
         { path: RULES, content: replacing(NAT_TABLE, REDIRECTION) + replacing(BRIDGE_TABLE, PRIVATE_ANSWERS) },
       ],

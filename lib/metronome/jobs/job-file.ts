@@ -1,6 +1,6 @@
 import { Duration } from "../../core/duration";
-import { DefinitionFile, FileJson, lowerCaseKeys } from "../../workloads/definition-file";
-import { environmentOf, FROM_FILE, networksOf, propertiesOf } from "../../workloads/file-properties";
+import { DefinitionFile, FileJson, lowerCaseKeys } from "../../workloads/definitions/definition-file";
+import { environmentOf, FROM_FILE, networksOf, propertiesOf } from "../../workloads/definitions/file-properties";
 import { MetronomeConstraint } from "./constraint";
 import { CATALOGUE } from "./job-catalogue";
 import { MetronomeJobOptions } from "./job-options";

@@ -1,10 +1,10 @@
 import { checkValue } from "../../settings/check-value";
 import { seconds, text } from "../../settings/value-types";
-import { checkConstraint } from "../../workloads/constraints";
-import { JsonObject } from "../../workloads/definition-catalogue";
-import { checkTextMaps, DefinitionWriter, omitUndefined } from "../../workloads/definition-writer";
-import { withUnknownFields } from "../../workloads/file-properties";
-import { AgentRequirements, cniNetworksOf } from "../../workloads/matching-agents";
+import { JsonObject } from "../../workloads/definitions/definition-catalogue";
+import { checkTextMaps, DefinitionWriter, omitUndefined } from "../../workloads/definitions/definition-writer";
+import { withUnknownFields } from "../../workloads/definitions/file-properties";
+import { checkConstraint } from "../../workloads/placement/constraints";
+import { AgentRequirements, cniNetworksOf } from "../../workloads/placement/matching-agents";
 import { MetronomeConstraint } from "./constraint";
 import { MetronomeVolumeMode } from "./field-types";
 import { CATALOGUE } from "./job-catalogue";

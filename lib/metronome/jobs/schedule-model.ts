@@ -2,8 +2,8 @@ import { isUnresolved } from "../../machine/unresolved";
 import { checkStrictly, longestPause, normalCron } from "../../settings/cron";
 import { timeZone } from "../../settings/time-zone";
 import { seconds, text } from "../../settings/value-types";
-import { JsonObject } from "../../workloads/definition-catalogue";
-import { DefinitionWriter } from "../../workloads/definition-writer";
+import { JsonObject } from "../../workloads/definitions/definition-catalogue";
+import { DefinitionWriter } from "../../workloads/definitions/definition-writer";
 import { MetronomeConcurrencyPolicy, MetronomeSchedule } from "./job-options";
 
 const ABBREVIATIONS = "UTC UCT GMT CET EET MET WET PRC ROK".split(" ");

@@ -12,7 +12,7 @@ import { OperatingSystem } from "../../machine/operating-system";
 import { MachineFacts } from "../../machine/placeholders";
 import { isUnresolved } from "../../machine/unresolved";
 import { IClusterNetwork } from "../../network/cluster-network";
-import { checkPrefix } from "../../network/host-names";
+import { checkPrefix } from "../../network/dns/host-names";
 import { networkContextOf } from "../../network/network-context";
 import { takeAddresses } from "../../network/placement";
 import { registerHostname } from "../../network/unique-names";

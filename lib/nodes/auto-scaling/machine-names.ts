@@ -2,7 +2,7 @@ import { Construct } from "constructs";
 import { ref, Token } from "../../core/terraform";
 import { MachineFacts, placeholder } from "../../machine/placeholders";
 import { IClusterNetwork } from "../../network/cluster-network";
-import { sharedPtrName } from "../../network/shared-ptr-records";
+import { sharedPtrName } from "../../network/dns/shared-ptr-records";
 import { regionOf } from "../aws/location";
 
 /** cloud-init fills in these placeholders at boot, because all machines have the same user data. */

@@ -4,7 +4,7 @@ import { checkLater } from "../../core/check-later";
 import { Fn, ref, ResourceTerraformIterator, TerraformIterator, TerraformResource, Token } from "../../core/terraform";
 import { ScriptOptions } from "../../in-place-update/preamble";
 import { placeholder, volumeIdPlaceholder } from "../../machine/placeholders";
-import { HostRecords } from "../../network/host-records";
+import { HostRecords } from "../../network/dns/host-records";
 import { RemoteTarget } from "../../remote/management-host";
 import { RemoteScript } from "../../remote/remote-script";
 import { addDependency, terraformAddress } from "../../terraform/dependencies";

@@ -6,11 +6,11 @@ import { lastingId } from "../../core/lasting-path";
 import { WarningDetails } from "../../core/warning-ids";
 import { warn } from "../../core/warnings";
 import { IClusterNetwork } from "../../network/cluster-network";
-import { ComponentSecurityGroup } from "../../network/component-security-group";
-import { Connections } from "../../network/connections";
 import { readableName } from "../../network/names";
 import { networkContextOf } from "../../network/network-context";
-import { Port } from "../../network/port";
+import { ComponentSecurityGroup } from "../../network/security-groups/component-security-group";
+import { Connections } from "../../network/security-groups/connections";
+import { Port } from "../../network/security-groups/port";
 import { MachineOptions } from "../machine-options";
 
 /** Security groups of an interface: the default quota, and the largest possible one. */

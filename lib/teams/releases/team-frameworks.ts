@@ -2,7 +2,7 @@ import { Construct } from "constructs";
 import { ImportedFramework } from "../../frameworks/imported-framework";
 import { IMarathonService } from "../../marathon";
 import { ApplicationRegistry } from "../../marathon/applications/application-registry";
-import { Routing } from "../../marathon/applications/proxies";
+import { Routing } from "../../marathon/applications/routes/proxies";
 import { MarathonApi, servicePortsOf } from "../../marathon/marathon-api";
 import { MesosMasters } from "../../mesos";
 import { IMetronomeService } from "../../metronome";

@@ -1,7 +1,7 @@
-import { Proxy } from "../../marathon/applications/proxies";
-import { publicLabel, RouteModel } from "../../marathon/applications/route-model";
-import { Workload } from "../../marathon/applications/workload";
-import { Connections } from "../../network/connections";
+import { Workload } from "../../marathon/applications/placement/workload";
+import { Proxy } from "../../marathon/applications/routes/proxies";
+import { publicLabel, RouteModel } from "../../marathon/applications/routes/route-model";
+import { Connections } from "../../network/security-groups/connections";
 import { PublishedValues } from "./published-values";
 
 type Route = Pick<RouteModel, "host" | "path" | "internetFacing">;

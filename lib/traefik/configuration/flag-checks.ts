@@ -1,5 +1,5 @@
 import { WarningDetails } from "../../core/warning-ids";
-import { PUBLIC_ENTRY_POINT } from "../../marathon/applications/route-labels";
+import { PUBLIC_ENTRY_POINT } from "../../marathon/applications/routes/route-labels";
 import { isVersion2 } from "../daemon/traefik-binary";
 import { Definitions } from "../labels/label-definitions";
 import { referenceWarnings } from "../labels/label-references";

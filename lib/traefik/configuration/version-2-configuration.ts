@@ -5,7 +5,7 @@ import {
   PUBLIC_LABEL,
   TCP_PRIORITY,
   tcpEntryPoint,
-} from "../../marathon/applications/route-labels";
+} from "../../marathon/applications/routes/route-labels";
 import { PRIVATE_TRANSPORT, PUBLIC_TRANSPORT, waitsForLoadBalancer } from "../daemon/graceful-stop";
 import { FILTER_ENDPOINT, NEXT_TASK, NO_THROTTLE, SHORT_DIAL, UNAVAILABLE } from "../daemon/task-filter";
 import { PublicModel } from "../network/public-model";

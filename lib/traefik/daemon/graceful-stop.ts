@@ -1,6 +1,6 @@
 /** After a signal to stop, /ping fails, and Traefik serves requests until its load balancer and its clients have left. */
 import gte from "semver/functions/gte";
-import { INTERNAL_NOTICE_SECONDS, NOTICE_SECONDS } from "../../network/health-timing";
+import { INTERNAL_NOTICE_SECONDS, NOTICE_SECONDS } from "../../network/load-balancers/health-timing";
 import { TraefikModel } from "../traefik-model";
 
 /**

@@ -3,11 +3,11 @@ import { checkLater, Findings } from "../../core/check-later";
 import { ConfigurationError } from "../../core/errors";
 import { MachineRole } from "../../machine/machine-fragment";
 import { ReadOnlyApi } from "../../marathon/read-only-api";
-import { ConnectionRule } from "../../network/connection-rule";
-import { Connections } from "../../network/connections";
-import { Port } from "../../network/port";
+import { ConnectionRule } from "../../network/security-groups/connection-rule";
+import { Connections } from "../../network/security-groups/connections";
+import { Port } from "../../network/security-groups/port";
 import { INodes } from "../../nodes/nodes";
-import { FrameworkSecrets, shareRole } from "../../workloads/framework-secrets";
+import { FrameworkSecrets, shareRole } from "../../workloads/secrets/framework-secrets";
 import { TraefikDiscoveryProps } from "../traefik-props";
 import { closeTraefik } from "./closed-traefik";
 

@@ -5,7 +5,7 @@ import { MachineFragment } from "../../machine/machine-fragment";
 import { OperatingSystem } from "../../machine/operating-system";
 import { UNITS } from "../../machine/services/restart-triggers";
 import { sandbox } from "../../machine/services/sandbox";
-import { PUBLIC_LABEL } from "../../marathon/applications/route-labels";
+import { PUBLIC_LABEL } from "../../marathon/applications/routes/route-labels";
 import { CA_FILE } from "../configuration/marathon-options";
 import { TraefikModel } from "../traefik-model";
 import { TraefikMarathonOptions } from "../traefik-props";
@@ -82,7 +82,7 @@ export function taskFilter(os: OperatingSystem, user: string, model: TraefikMode
 
   return {
     files: [
-      { path: script, content: pythonProgram("installed.task_filter") },
+      { path: script, content: pythonProgram("installed.traefik.task_filter") },
       { path: file, content: `${jsonText(settings)}\n` },
     ],
     units: [{ name: `${FILTER_SERVICE}.service`, content: unit }],

@@ -1,8 +1,8 @@
 import { ErrorDetails } from "../../core/errors";
 import { WarningDetails, withId } from "../../core/warning-ids";
 import { isUnresolved } from "../../machine/unresolved";
-import { PUBLIC_ENTRY_POINT } from "../../marathon/applications/route-labels";
-import { Workload } from "../../marathon/applications/workload";
+import { Workload } from "../../marathon/applications/placement/workload";
+import { PUBLIC_ENTRY_POINT } from "../../marathon/applications/routes/route-labels";
 import { optionFault } from "../configuration/option-schema";
 import { entryPointsOf, TraefikModel } from "../traefik-model";
 import { areEqual, Definition, Definitions, definitionsOf, isPublic, listed, nameOf } from "./label-definitions";

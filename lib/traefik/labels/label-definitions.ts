@@ -1,6 +1,6 @@
 import { isUnresolved } from "../../machine/unresolved";
-import { PUBLIC_LABEL, routeNames } from "../../marathon/applications/route-labels";
-import { Workload } from "../../marathon/applications/workload";
+import { Workload } from "../../marathon/applications/placement/workload";
+import { PUBLIC_LABEL, routeNames } from "../../marathon/applications/routes/route-labels";
 import { items } from "../configuration/option-schema";
 import { TraefikModel } from "../traefik-model";
 

@@ -1,6 +1,6 @@
 import { WarningDetails } from "../../core/warning-ids";
-import { PUBLIC_ENTRY_POINT } from "../../marathon/applications/route-labels";
-import { Workload } from "../../marathon/applications/workload";
+import { Workload } from "../../marathon/applications/placement/workload";
+import { PUBLIC_ENTRY_POINT } from "../../marathon/applications/routes/route-labels";
 import { UNAVAILABLE } from "../daemon/task-filter";
 import { TraefikModel } from "../traefik-model";
 import { isDropped } from "./label-checks";

@@ -4,7 +4,7 @@ import { ConfigurationError } from "../../core/errors";
 import { lastingPath } from "../../core/lasting-path";
 import { ref, TerraformStack, Token } from "../../core/terraform";
 import { IClusterNetwork } from "../../network/cluster-network";
-import { WildcardDnsZone } from "../../network/wildcard-zone";
+import { WildcardDnsZone } from "../../network/dns/wildcard-zone";
 import { interfacesOf } from "../../nodes/aws/spread";
 import { describeMachines } from "../../nodes/volumes/volume-assets";
 import { deployFirst, refuseInterruption } from "../../record/interruption";

@@ -1,5 +1,5 @@
 import { ConfigurationError, ErrorDetails } from "../../core/errors";
-import { checkHttpsAddress } from "../../network/https-address";
+import { checkHttpsAddress } from "../../network/load-balancers/https-address";
 import { checkValue } from "../../settings/check-value";
 import { integer, literal, wholeSeconds } from "../../settings/value-types";
 import { TraefikPublicHttps } from "../traefik-props";

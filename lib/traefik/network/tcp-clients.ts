@@ -1,15 +1,15 @@
 import { Construct } from "constructs";
 import type { Findings } from "../../core/check-later";
 import { WarningDetails } from "../../core/warning-ids";
-import { TcpProxy } from "../../marathon/applications/proxies";
-import { TcpAddress } from "../../marathon/applications/tcp-routes";
-import { Workload } from "../../marathon/applications/workload";
+import { Workload } from "../../marathon/applications/placement/workload";
+import { TcpProxy } from "../../marathon/applications/routes/proxies";
+import { TcpAddress } from "../../marathon/applications/routes/tcp-routes";
 import { IMesosAgentPool, IMesosMasters } from "../../mesos/cluster";
-import { ConnectionRule } from "../../network/connection-rule";
-import { Connections } from "../../network/connections";
-import { Port } from "../../network/port";
+import { ConnectionRule } from "../../network/security-groups/connection-rule";
+import { Connections } from "../../network/security-groups/connections";
+import { Port } from "../../network/security-groups/port";
 import { INodes } from "../../nodes/nodes";
-import { matchAgents } from "../../workloads/matching-agents";
+import { matchAgents } from "../../workloads/placement/matching-agents";
 
 export interface TcpClientsProps {
   readonly ports: readonly number[];

@@ -1,6 +1,6 @@
 import { checkLater } from "../../core/check-later";
 import { checkImageTag, imageTagWarning } from "../../settings/image-tags";
-import { plainSecretWarning } from "../plain-secrets";
+import { plainSecretWarning } from "../secrets/plain-secrets";
 import { TaskNeeds } from "./task-needs";
 
 /** Checks the user's images and variables, before the library adds its own variables. */

@@ -1,4 +1,4 @@
-import { Json, JsonObject, lazyJson } from "../definition-catalogue";
+import { Json, JsonObject, lazyJson } from "../definitions/definition-catalogue";
 
 export type TaskKind = "application" | "pod" | "job";
 

@@ -1,8 +1,8 @@
 import { posix } from "node:path";
 import { checkLater } from "../../core/check-later";
 import { WarningDetails } from "../../core/warning-ids";
-import { ecrRepositoryOf } from "../../mesos/agents/image-repository";
-import { Obstacle } from "../../mesos/agents/pool-images";
+import { ecrRepositoryOf } from "../../mesos/agents/images/image-repository";
+import { Obstacle } from "../../mesos/agents/images/pool-images";
 import { IMesosAgentPool } from "../../mesos/cluster";
 import { TaskNeeds } from "./task-needs";
 

@@ -3,10 +3,10 @@ import { TerraformResource } from "../../core/terraform";
 import { IMesosAgentPool, IMesosMasters } from "../../mesos/cluster";
 import { DockerTask } from "../../mesos/security/docker-root";
 import { addDependency } from "../../terraform/dependencies";
-import { JsonObject } from "../definition-catalogue";
+import { JsonObject } from "../definitions/definition-catalogue";
 import { FrameworkApi } from "../framework-api";
-import { AgentRequirements, matchAgents } from "../matching-agents";
-import { matchRoles } from "../role-checks";
+import { AgentRequirements, matchAgents } from "../placement/matching-agents";
+import { matchRoles } from "../placement/role-checks";
 import { DefinitionEditor, TaskKind } from "./definition-editor";
 
 export interface TaskNeedsProps {

@@ -1,7 +1,7 @@
 import { ConfigurationError } from "../../core/errors";
-import { DEDICATED_ATTRIBUTE, isDedicated } from "../../mesos/agents/pool-selector";
+import { DEDICATED_ATTRIBUTE, isDedicated } from "../../mesos/agents/offers/pool-selector";
 import { IMesosAgentPool } from "../../mesos/cluster";
-import { avoidsDedicatedPools } from "../matching-agents";
+import { avoidsDedicatedPools } from "../placement/matching-agents";
 import { canEverRun, TaskNeeds } from "./task-needs";
 
 /**

@@ -41,7 +41,7 @@ function namesInTaskIds({ kind, id }: TaskNeeds): string[] {
   return [parts.join("_"), oneOff, ...inTopGroup];
 }
 
-/** An external ID allows only some characters. programs/installed/task_identity.py escapes the name in the same way. */
+/** An external ID allows only some characters. programs/installed/security/task_identity.py escapes the name in the same way. */
 function escapeName(name: string): string {
   return name.replace(/[^\w.-]/gu, (character) => Buffer.from(character).toString("hex").replace(/../g, "=$&"));
 }

@@ -17,7 +17,7 @@ import type { TaskNeeds } from "./task-needs";
 import { workloadError } from "./task-role-checks";
 import { TaskRolePools } from "./task-role-pools";
 
-/** programs/installed/task_credentials.py assumes no role outside of this path. */
+/** programs/installed/security/task_credentials.py assumes no role outside of this path. */
 const ROLE_PATH = "/mesos-tasks/";
 
 /** SDKs disagree about the name. */

@@ -3,7 +3,7 @@
 import json
 from typing import Any
 
-# As in lib/workloads/kept-values.ts.
+# As in lib/workloads/definitions/kept-values.ts.
 KEEP_VALUE = "{{mesos-constructs:keep}}"
 
 

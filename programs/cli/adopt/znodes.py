@@ -6,7 +6,7 @@ from typing import Any, Dict, List, Tuple
 from programs.cli.adopt.host import decoded
 from programs.shared.daemon_settings import ZooKeeperUrl, address_of_pid  # noqa: F401
 from programs.shared.zookeeper_client import open_session
-from programs.update.probes import exchange
+from programs.update.checks.probes import exchange
 
 MAX_TOP_ZNODES = 100
 

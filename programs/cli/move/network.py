@@ -16,7 +16,7 @@ from typing import Any, Dict, List, Optional
 
 from programs.cli.report import in_parallel, report
 from programs.cli.start_times import read_or_empty
-from programs.update.check_errors import describe_error
+from programs.update.checks.check_errors import describe_error
 
 # The process ends when this file is gone.
 LISTENING = "/run/mesos-constructs-move.listening"

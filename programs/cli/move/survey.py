@@ -12,9 +12,9 @@ from programs.cli.report import report
 from programs.cli.start_times import read_or_empty
 from programs.cli.status.voter_data import ZOO_CFG
 from programs.shared.host_file import HostFileError, read_host_file
-from programs.update.check_errors import CheckError
-from programs.update.probes import Check, get_json
-from programs.update.zookeeper_health import ZooKeeperService
+from programs.update.checks.check_errors import CheckError
+from programs.update.checks.probes import Check, get_json
+from programs.update.checks.zookeeper_health import ZooKeeperService
 
 # Metronome has Marathon's jar too, so it comes first.
 FRAMEWORK_JARS = [r"metronome[\w.]*-(\d+\.\d+\.\d+)[^/:]*\.jar", r"marathon(?:-assembly)?-(\d+\.\d+\.\d+)[^/:]*\.jar"]

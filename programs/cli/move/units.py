@@ -3,7 +3,7 @@
 import os
 import subprocess
 
-from programs.update.service import output_lines
+from programs.update.checks.service import output_lines
 
 
 def systemctl(service, *words):

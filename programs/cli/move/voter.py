@@ -21,9 +21,9 @@ from programs.cli.report import report
 from programs.cli.start_times import read_or_empty
 from programs.cli.status.members import member_state, members_of, problem_of
 from programs.cli.status.voter_data import ZOO_CFG, directories_of
-from programs.update.health_commands import run_health_command
-from programs.update.probes import Check
-from programs.update.service_kinds import service_for
+from programs.update.checks.health_commands import run_health_command
+from programs.update.checks.probes import Check
+from programs.update.checks.service_kinds import service_for
 
 QUORUM_FLAG = "/etc/mesos-master/quorum"
 RECORDS = "/var/lib/mesos-constructs/"

@@ -2,10 +2,10 @@
 
 from typing import List, Optional
 
-from programs.update.check_errors import describe_error
-from programs.update.mesos_health import AgentService, MasterService
-from programs.update.service import Service
-from programs.update.zookeeper_health import ZooKeeperService
+from programs.update.checks.check_errors import describe_error
+from programs.update.checks.mesos_health import AgentService, MasterService
+from programs.update.checks.service import Service
+from programs.update.checks.zookeeper_health import ZooKeeperService
 
 
 def members_of(service):

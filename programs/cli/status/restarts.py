@@ -7,7 +7,7 @@ import time
 from typing import Any, Dict, List, Optional
 
 from programs.cli.start_times import boot_time, read_or_empty
-from programs.update.service import output_lines
+from programs.update.checks.service import output_lines
 
 STATE = "/var/lib/mesos-constructs"
 

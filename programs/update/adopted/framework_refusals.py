@@ -10,7 +10,7 @@ from programs.api.definitions.secret_env import ComparingStep, complete_definiti
 from programs.shared.processes import Process, options_in, text_in
 from programs.update.adopted.staged import Staged
 from programs.update.adopted.zk_url_refusals import zk_url_refusals
-from programs.update.probes import Check, port_of
+from programs.update.checks.probes import Check, port_of
 
 Options = Dict[str, str]
 

@@ -21,10 +21,10 @@ from programs.update.adopted.framework_refusals import definition_refusals, fram
 from programs.update.adopted.mesos_refusals import agent_refusals, master_refusals
 from programs.update.adopted.staged import Staged
 from programs.update.adopted.zookeeper_refusals import zookeeper_directories, zookeeper_refusals, zookeeper_user
-from programs.update.check_errors import CheckError, describe_error
-from programs.update.probes import Check, exchange, port_of
-from programs.update.service import Service, output_lines
-from programs.update.service_kinds import service_for
+from programs.update.checks.check_errors import CheckError, describe_error
+from programs.update.checks.probes import Check, exchange, port_of
+from programs.update.checks.service import Service, output_lines
+from programs.update.checks.service_kinds import service_for
 
 REFUSALS = {"mesos-master": master_refusals, "mesos-agent": agent_refusals, "http": framework_refusals}
 RESTART_SECONDS = 300

@@ -12,8 +12,8 @@ from programs.shared.processes import Process, options_in, text_in
 from programs.shared.work_dir import file_system_megabytes
 from programs.update.adopted.staged import Staged, assignments_in
 from programs.update.adopted.zk_url_refusals import address_of, zk_url_refusals
-from programs.update.check_errors import AccessDenied
-from programs.update.probes import Check, get_json, host_of
+from programs.update.checks.check_errors import AccessDenied
+from programs.update.checks.probes import Check, get_json, host_of
 
 # A change locks clients out, or lets everyone in.
 SWITCHES = [

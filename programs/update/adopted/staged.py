@@ -5,7 +5,7 @@ import os
 import re
 from typing import Any, Dict, List, Optional
 
-from programs.installed.write_host_secrets import secret_contents, with_host_files
+from programs.installed.security.write_host_secrets import secret_contents, with_host_files
 from programs.shared.processes import text_in
 
 SECRETS_DESCRIPTION = "/etc/mesos-constructs/secrets.json"

@@ -14,7 +14,7 @@ import { describeUnless } from "../../support/describe-unless";
 import { asCommandsRead } from "../../support/reference/examples";
 import { EXAMPLES } from "../../support/scenarios/examples";
 import { newHosts } from "../../support/stacks/hosts";
-import { addMachine, addScalingMachines } from "../vendor-stack";
+import { addMachine, addScalingMachines } from "../software/vendor-stack";
 import { aws, error, expire, machine, mesos, pathWith, project, secretFile, setUpVendors, step } from "./step";
 
 const MACHINE = "nodes-1.mesos.example.internal";

@@ -1,7 +1,7 @@
 import { deb, missingForVendors, publishApt } from "../../fakes/vendors/repositories";
 import { EXPIRED_ON } from "../../fakes/vendors/vendor-key";
 import { describeUnless } from "../../support/describe-unless";
-import { APT, KEY_URL } from "../vendor-stack";
+import { APT, KEY_URL } from "../software/vendor-stack";
 import {
   TOOL,
   aws,

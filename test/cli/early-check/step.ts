@@ -15,7 +15,7 @@ import { newCertificate } from "../../support/keys/certificate";
 import { bundledEarlyCheck } from "../../support/package/bundled-command";
 import { Project } from "../../support/projects/project";
 import { output } from "../../support/tools";
-import { addMachine, APT, download, fromApt, HOST, KEY_URL } from "../vendor-stack";
+import { addMachine, APT, download, fromApt, HOST, KEY_URL } from "../software/vendor-stack";
 
 export const TOOL = `https://${HOST}/tool-1.2`;
 

@@ -8,7 +8,7 @@ import { downloadKey } from "../../../lib/contracts/software/lock-file";
 import { missingForVendors } from "../../fakes/vendors/repositories";
 import { newNetwork } from "../../support/cluster";
 import { describeUnless } from "../../support/describe-unless";
-import { addMachine, HOST, sha256 } from "../vendor-stack";
+import { addMachine, HOST, sha256 } from "../software/vendor-stack";
 import { TOOL, aws, error, project, readsSecret, servers, setUpVendors, step, tool } from "./step";
 
 const SECRET_ARN = "arn:aws:secretsmanager:eu-west-1:123456789012:secret:token-AbCdEf";

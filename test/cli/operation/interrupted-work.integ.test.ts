@@ -1,5 +1,5 @@
 import { FakeCluster } from "../../fakes/operations/fake-cluster";
-import { statusOf } from "../lost-quorum";
+import { statusOf } from "../restore/lost-quorum";
 import { ADA, eventsLike, killAfter, run, withOperatedCluster } from "./operated-cluster";
 
 let cluster: FakeCluster;

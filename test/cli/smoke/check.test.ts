@@ -1,5 +1,5 @@
 import { Project } from "../../support/projects/project";
-import { addMachine } from "../vendor-stack";
+import { addMachine } from "../software/vendor-stack";
 
 const project = new Project();
 afterAll(() => project.remove());

@@ -1,8 +1,8 @@
 import { basename } from "path";
 import { JenkinsPlugins } from "../../../lib";
 import { publishPlugins, release, RELEASES } from "../../fakes/vendors/update-center";
-import { PluginProject, UNLOCKED } from "../plugin-project";
-import { sha256 } from "../vendor-stack";
+import { PluginProject, UNLOCKED } from "../software/plugin-project";
+import { sha256 } from "../software/vendor-stack";
 
 const project = new PluginProject();
 afterAll(() => project.remove());

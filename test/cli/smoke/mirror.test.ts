@@ -4,7 +4,7 @@ import { objectUrl } from "../../../lib/contracts/software/lock-file";
 import { VendorServers } from "../../fakes/vendors/vendor-servers";
 import { newCertificate } from "../../support/keys/certificate";
 import { Project } from "../../support/projects/project";
-import { addMachine, download, HOST, sha256 } from "../vendor-stack";
+import { addMachine, download, HOST, sha256 } from "../software/vendor-stack";
 
 /** The folder `bucket` stands for the bucket. */
 const AWS = `#!/bin/sh

@@ -11,7 +11,7 @@ import { realTraefikRelease } from "../../support/services/real-traefik";
 import { FASTER_TERRAFORM } from "../../support/terraform/terraform";
 import { temporaryFolder } from "../../support/tools";
 import { printFigure } from "./figures";
-import { packTelegraf } from "./real-telegraf";
+import { packTelegraf } from "./services/real-telegraf";
 
 const TIME_LIMIT_MINUTES = 120;
 

@@ -23,7 +23,7 @@ import {
 import { IMPATIENT, secondsSlept } from "../../support/machine/impatient";
 import { plannedVpc } from "../../support/plan/planned-vpc";
 import { machineOf } from "../../support/stacks/one-machine";
-import { mirror } from "./mirror";
+import { mirror } from "./software/mirror";
 
 interface Mistake {
   readonly format: PackageFormat;

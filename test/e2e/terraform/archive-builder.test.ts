@@ -11,7 +11,7 @@ import { describeWithAws } from "../../support/embedded-aws";
 const SPECIAL = "echo \"${HOME} $${x} %{y}\" 'ü\\n' `id`";
 const sha256 = (text: string) => createHash("sha256").update(text).digest("hex");
 
-// The test does the uploads here. test/e2e/machines/archive-builder.test.ts boots the instance.
+// The test does the uploads here. test/e2e/machines/software/archive-builder.test.ts boots the instance.
 describeWithAws("an archive builder", (aws) => {
   let builds: Builds;
   let first: BuildInstance;

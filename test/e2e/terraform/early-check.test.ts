@@ -13,7 +13,7 @@ import {
   ZooKeeperEnsemble,
 } from "../../../lib";
 import { EARLY_CHECK_ADDRESS, EARLY_CHECK_CONTEXT } from "../../../lib/contracts/stack/early-check";
-import { APT, HOST, KEY_URL } from "../../cli/vendor-stack";
+import { APT, HOST, KEY_URL } from "../../cli/software/vendor-stack";
 import { deb, publishApt } from "../../fakes/vendors/repositories";
 import { EXPIRED_ON, VendorKey } from "../../fakes/vendors/vendor-key";
 import { VendorServers } from "../../fakes/vendors/vendor-servers";

@@ -10,7 +10,7 @@ import { checkSoundness } from "../../support/machine/soundness";
 import { appliedVpc } from "../../support/plan/planned-vpc";
 import { Terraform } from "../../support/terraform/terraform";
 import { printFigure } from "../machines/figures";
-import { mirror } from "../machines/mirror";
+import { mirror } from "../machines/software/mirror";
 import { Options } from "./options";
 import { PackageServer } from "./package-server";
 import { HOSTNAME, oneMachineStack, Settings, Surroundings, WORK_DIR } from "./stack";

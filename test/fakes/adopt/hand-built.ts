@@ -21,7 +21,7 @@ import {
   ZooKeeperEnsemble,
 } from "../../../lib";
 import { shellQuote } from "../../../lib/machine/files/formats";
-import { KEEP_VALUE } from "../../../lib/workloads/kept-values";
+import { KEEP_VALUE } from "../../../lib/workloads/definitions/kept-values";
 import { emptyStack, newHosts } from "../../support/stacks/hosts";
 import { Run, Sandbox } from "../sandbox";
 

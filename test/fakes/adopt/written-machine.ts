@@ -9,7 +9,7 @@ import { pythonPath } from "../../support/programs/pythons";
 
 const WRITE_SECRETS = `
 import json, os, sys
-from programs.installed.write_host_secrets import secret_contents
+from programs.installed.security.write_host_secrets import secret_contents
 new, old = sys.argv[1:]
 files = json.loads(open(new + "/etc/mesos-constructs/secrets.json").read().replace('"secret":"file://', '"secret":"file://' + old))
 for file, data in zip(files, secret_contents(files, 1)):

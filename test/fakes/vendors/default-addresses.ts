@@ -5,7 +5,7 @@ import { JenkinsPackages, JenkinsPlugins } from "../../../lib";
 import { DOWNLOADS, VENDORS } from "../../../lib/machine/software/vendors";
 import { DCOS_INSTALLER } from "../../../lib/packages/dcos-installer";
 import { TRAEFIK_CHECKSUMS } from "../../../lib/traefik/daemon/traefik-binary";
-import { sha256 } from "../../cli/vendor-stack";
+import { sha256 } from "../../cli/software/vendor-stack";
 import { publishApt } from "../../fakes/vendors/repositories";
 import { VendorKey } from "../../fakes/vendors/vendor-key";
 import { VendorServers } from "../../fakes/vendors/vendor-servers";

@@ -11,7 +11,7 @@ import {
 } from "../../../lib";
 import { ref, Token } from "../../../lib/core/terraform";
 import { ADDRESS, checkApplicationMaps, resolveApplication } from "../../../lib/marathon/applications/application-model";
-import { checkGroupMaps, resolveGroup } from "../../../lib/marathon/applications/group-model";
+import { checkGroupMaps, resolveGroup } from "../../../lib/marathon/applications/groups/group-model";
 import { checkValue } from "../../../lib/settings/check-value";
 import { casesOf, testValues } from "../../support/inputs/edge-cases";
 

@@ -7,7 +7,7 @@ import {
 } from "../../../lib";
 import { ref, Token } from "../../../lib/core/terraform";
 import { resolveApplication } from "../../../lib/marathon/applications/application-model";
-import { needsDomain, publicLabel } from "../../../lib/marathon/applications/route-model";
+import { needsDomain, publicLabel } from "../../../lib/marathon/applications/routes/route-model";
 import { casesOf, testValues } from "../../support/inputs/edge-cases";
 
 const LONG_ID = { id: `/${"a".repeat(64)}` };

@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { MarathonApplication, MarathonGroup, MarathonPod, TraefikDiscovery } from "../../../lib";
-import { inJsonWords } from "../../../lib/workloads/json-words";
+import { inJsonWords } from "../../../lib/workloads/definitions/json-words";
 import { Synthesized } from "../../support/cluster";
 import { findings, platform } from "../volumes/platform";
 import { deployed } from "./loading";

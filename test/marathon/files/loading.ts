@@ -2,7 +2,7 @@ import { Construct } from "constructs";
 import { MarathonApplication, Secret } from "../../../lib";
 import { TerraformStack } from "../../../lib/core/terraform";
 import { MarathonFileOptions } from "../../../lib/marathon/applications/marathon-deployment";
-import { FileJson } from "../../../lib/workloads/definition-file";
+import { FileJson } from "../../../lib/workloads/definitions/definition-file";
 import { savedFile } from "../../support/inputs/user-files";
 import { scriptOf } from "../../support/steps/run-step";
 import { marathonWithAccess } from "../applications/applications";

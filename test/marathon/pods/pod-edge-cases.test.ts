@@ -1,7 +1,7 @@
 import { Secret } from "../../../lib";
 import { MarathonApi } from "../../../lib/marathon/marathon-api";
 import { resolvePod } from "../../../lib/marathon/pods/pod-model";
-import { DefinitionFile } from "../../../lib/workloads/definition-file";
+import { DefinitionFile } from "../../../lib/workloads/definitions/definition-file";
 import { casesOf, SECRET } from "../../support/inputs/edge-cases";
 
 const MAIN = { name: "main", resources: { cpus: 1, mem: 64 } };

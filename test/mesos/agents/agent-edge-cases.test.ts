@@ -1,5 +1,5 @@
 import { AdoptedSettings, Launcher, MesosAgentPoolProps, MesosPackages, OperatingSystem } from "../../../lib";
-import { instanceStoreRole } from "../../../lib/mesos/agents/instance-store-role";
+import { instanceStoreRole } from "../../../lib/mesos/agents/disks/instance-store-role";
 import { AgentContext, resolveAgents } from "../../../lib/mesos/agents/mesos-agent-model";
 import { mesosAgentRole } from "../../../lib/mesos/agents/mesos-agent-role";
 import { resolveSecurity } from "../../../lib/mesos/security/security-model";

@@ -88,6 +88,6 @@ describeUnless(missing, "the service of task roles", () => {
 
   test("has a valid unit, and the settings of its contract", () => {
     expect(unitComplaints([{ path: `${UNITS}/${unit.name}`, content: unit.content }])).toBe("");
-    checked("installed.task_credentials", "input", JSON.parse(settings.content));
+    checked("installed.security.task_credentials", "input", JSON.parse(settings.content));
   });
 });

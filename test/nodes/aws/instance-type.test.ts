@@ -10,7 +10,7 @@ import {
   ZooKeeperEnsemble,
 } from "../../../lib";
 import { architectureOf, memoryOf } from "../../../lib/machine/instance-type";
-import { ComponentSecurityGroup } from "../../../lib/network/component-security-group";
+import { ComponentSecurityGroup } from "../../../lib/network/security-groups/component-security-group";
 import { INodes } from "../../../lib/nodes/nodes";
 import { newNetwork, newStack, Synthesized } from "../../support/cluster";
 

@@ -2,7 +2,7 @@ import { Testing } from "cdktf";
 import { MesosMasters, ZooKeeperEnsemble, ZooKeeperEnsembleProps } from "../../../lib";
 import { newNetwork, newStack } from "../../support/cluster";
 
-/** The conditions on the records of the members, without the hashes in their addresses. `test/e2e/terraform/lost-quorum` evaluates them. */
+/** The conditions on the records of the members, without the hashes in their addresses. `test/e2e/terraform/volumes/lost-quorum` evaluates them. */
 function conditions(props: Partial<ZooKeeperEnsembleProps>): string[] {
   const stack = newStack();
   const network = newNetwork(stack);

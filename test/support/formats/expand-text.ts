@@ -1,6 +1,6 @@
-import { endOfIndented } from "../../../lib/testing/line-changes";
+import { endOfIndented } from "../../../lib/testing/printing/line-changes";
+import { blocksOf, TextBlock } from "../../../lib/testing/printing/text-blocks";
 import { renaming } from "../../../lib/testing/renaming";
-import { blocksOf, TextBlock } from "../../../lib/testing/text-blocks";
 
 const withDescendants = (block: TextBlock): TextBlock[] => [block, ...block.children.flatMap(withDescendants)];
 

@@ -3,7 +3,7 @@ import { join, resolve } from "path";
 import { DEBIAN, digestOf, machineImage } from "../../../cli/commands/local/images";
 import { engine, inContainer } from "./container";
 import { dependenciesOf, mesosDebFiles } from "./mesos-debs";
-import { runScript } from "./process";
+import { runScript, scriptPath } from "./process";
 
 /** The cache for everything that is built only once. Delete it to force a rebuild. */
 const CACHE = resolve(__dirname, "../../../.work/machine");
@@ -85,7 +85,7 @@ export async function once(
 ): Promise<string> {
   const folder = join(CACHE, `${name}-${digestOf(inImage ?? "", ...madeOf)}`);
   mkdirSync(CACHE, { recursive: true });
-  await runScript("once.sh", [folder, ...(inImage ? await inContainer(inImage, env) : []), `${__dirname}/${script}`], {
+  await runScript("once.sh", [folder, ...(inImage ? await inContainer(inImage, env) : []), scriptPath(script)], {
     env,
     timeoutSeconds: TO_BUILD,
   });
@@ -93,5 +93,5 @@ export async function once(
 }
 
 export function scriptText(name: string): string {
-  return readFileSync(join(__dirname, name), "utf8");
+  return readFileSync(scriptPath(name), "utf8");
 }

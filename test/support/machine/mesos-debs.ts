@@ -49,8 +49,9 @@ function simulatedDebs(): string {
     readdirSync(join(SIMULATION, folder), { withFileTypes: true })
       .filter((entry) => entry.isFile())
       .map((entry) => join(folder, entry.name));
+  const sources = ["packaging", "simulated_mesos", "simulated_mesos/masters"].flatMap(filesIn);
   const hash = createHash("sha256");
-  for (const file of ["build-debs", "flags.json", "acls.json", ...filesIn("packaging"), ...filesIn("simulated_mesos")]) {
+  for (const file of ["build-debs", "flags.json", "acls.json", ...sources]) {
     hash.update(`${file}\0`).update(readFileSync(join(SIMULATION, file)));
   }
   return filledOnce(`simulated-mesos/${hash.digest("hex").slice(0, 12)}`, (folder) => {

@@ -41,7 +41,7 @@ export async function run(command: readonly string[], { env, timeoutSeconds, inp
   return { status, output };
 }
 
-/** Runs a script from this folder. If it fails, the error includes the end of its output. */
+/** Runs a script from the folder `scripts`. If it fails, the error includes the end of its output. */
 export async function runScript(script: string, args: readonly string[], options: RunOptions): Promise<void> {
   const { status, output } = await run([scriptPath(script), ...args], options);
   if (status !== 0) {
@@ -50,5 +50,5 @@ export async function runScript(script: string, args: readonly string[], options
 }
 
 export function scriptPath(script: string): string {
-  return `${__dirname}/${script}`;
+  return `${__dirname}/scripts/${script}`;
 }

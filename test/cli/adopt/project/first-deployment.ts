@@ -2,7 +2,7 @@ import { execFileSync } from "node:child_process";
 import { dirname } from "node:path";
 import { JsonObject } from "../../../../cli/commands/adopt/inventory";
 import { PROGRAMS } from "../../../../lib/bundler/program";
-import { KEEP_VALUE } from "../../../../lib/workloads/kept-values";
+import { KEEP_VALUE } from "../../../../lib/workloads/definitions/kept-values";
 import { Synthesized } from "../../../support/cluster";
 import { pythonPath } from "../../../support/programs/pythons";
 import { scriptIn } from "../../../support/steps/run-step";

@@ -3,7 +3,7 @@ import { join } from "node:path";
 import fc from "fast-check";
 import * as ts from "typescript";
 import { printStatement } from "../../../../cli/commands/adopt/project/code/print";
-import { KEEP_VALUE } from "../../../../lib/workloads/kept-values";
+import { KEEP_VALUE } from "../../../../lib/workloads/definitions/kept-values";
 import { amongFiles, filesIn, Generated, generated } from "./generated";
 import { agent, application, inventory, machine, marathon, master, metronome, settingsOf } from "./inventories";
 

@@ -1,5 +1,5 @@
 import { JsonObject } from "../../../../cli/commands/adopt/inventory";
-import { KEEP_VALUE } from "../../../../lib/workloads/kept-values";
+import { KEEP_VALUE } from "../../../../lib/workloads/definitions/kept-values";
 import { normalizedApp } from "../../../fakes/marathon/normalized-app";
 import { firstDeployment } from "./first-deployment";
 import { generated } from "./generated";

@@ -64,7 +64,7 @@ function marathonFiles(): Record<string, string> {
 export async function bookRepository(change?: (fakes: FakeDownloads) => void): Promise<VendorRepository> {
   const fakes = new FakeDownloads();
   try {
-    const script = "../../e2e/machines/adoption/zookeeper-packages.sh";
+    const script = "../../../e2e/machines/adoption/zookeeper-packages.sh";
     const zooKeeper = await once(
       "zookeeper-packages",
       script,

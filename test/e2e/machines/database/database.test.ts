@@ -15,12 +15,12 @@ import { appliedRoles } from "../../../support/plan/planned-roles";
 import { appliedVpc } from "../../../support/plan/planned-vpc";
 import { realTraefikRelease } from "../../../support/services/real-traefik";
 import { temporaryFolder } from "../../../support/tools";
-import { awsCertificate, DOMAIN } from "../closed-cluster";
 import { withCommands } from "../commands";
 import { printFigure } from "../figures";
 import { partsOf } from "../operator";
-import { useRealInstaller } from "../real-installer";
+import { useRealInstaller } from "../platform/real-installer";
 import { RunningCluster } from "../running-cluster";
+import { awsCertificate, DOMAIN } from "../security/closed-cluster";
 import { addPostgresPackages, databaseStack, PASSWORD, Settings } from "./stack";
 
 const AGENT = "agents-0001";

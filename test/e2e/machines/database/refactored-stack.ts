@@ -25,9 +25,9 @@ import {
 } from "../../../../lib";
 import { newStack } from "../../../support/cluster";
 import { INTERNET } from "../../../support/machine/internet";
-import { mirror } from "../mirror";
-import { Sources } from "../real-platform-stack";
+import { Sources } from "../platform/real-platform-stack";
 import { SshAccess } from "../running-cluster";
+import { mirror } from "../software/mirror";
 
 export const PORT = 31_432;
 

@@ -9,7 +9,7 @@ import { eventually } from "../../../support/eventually";
 import { describeMachines, Machine, vendorRepository } from "../../../support/machine";
 import { temporaryFolder } from "../../../support/tools";
 import { partsOf } from "../operator";
-import { useRealInstaller } from "../real-installer";
+import { useRealInstaller } from "../platform/real-installer";
 import { RunningCluster } from "../running-cluster";
 import { Edits, PORT, refactoredStack } from "./refactored-stack";
 import { addPostgresPackages } from "./stack";

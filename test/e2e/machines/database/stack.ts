@@ -23,9 +23,9 @@ import {
 import { newNetwork, newStack } from "../../../support/cluster";
 import { debianImage, once, scriptText } from "../../../support/machine/base";
 import { INTERNET } from "../../../support/machine/internet";
-import { mirror } from "../mirror";
-import { Sources } from "../real-platform-stack";
+import { Sources } from "../platform/real-platform-stack";
 import { SshAccess } from "../running-cluster";
+import { mirror } from "../software/mirror";
 
 export const PASSWORD = { parameter: "/database/password", value: "7 'postgres' $7" };
 

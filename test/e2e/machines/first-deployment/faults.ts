@@ -1,7 +1,7 @@
 import { VENDORS } from "../../../../lib/machine/software/vendors";
 import { DCOS_INSTALLER } from "../../../../lib/packages/dcos-installer";
 import { TRAEFIK_2 } from "../../../../lib/traefik/daemon/traefik-binary";
-import { sha256 } from "../../../cli/vendor-stack";
+import { sha256 } from "../../../cli/software/vendor-stack";
 import { EXPIRED_ON } from "../../../fakes/vendors/vendor-key";
 import { realTraefikRelease } from "../../../support/services/real-traefik";
 import { JENKINS_PASSWORD } from "./programs";

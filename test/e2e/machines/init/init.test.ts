@@ -1,6 +1,6 @@
 /** @needs MESOS_DEBS DCOS_INSTALLER */
 import { setTimeout } from "timers/promises";
-import { INTERNAL_NOTICE_SECONDS } from "../../../../lib/network/health-timing";
+import { INTERNAL_NOTICE_SECONDS } from "../../../../lib/network/load-balancers/health-timing";
 import { eventually } from "../../../support/eventually";
 import { describeMachines } from "../../../support/machine";
 import { printFigure } from "../figures";

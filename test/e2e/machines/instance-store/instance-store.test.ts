@@ -6,8 +6,8 @@ import { Bench, describeMachines, Machine, vendorRepository, VendorRepository } 
 import { buildPackagesLayer } from "../../../support/machine/base";
 import { plannedVpc } from "../../../support/plan/planned-vpc";
 import { Agent, Cluster } from "../cluster";
-import { mirror } from "../mirror";
 import { HOSTNAME, oneMachine } from "../one-machine";
+import { mirror } from "../software/mirror";
 import { FINISHED } from "../tasks";
 import { device, DISKS, imageWithDisks, mdadmPackage, NO_DISKS, STOPPED } from "./disks";
 

@@ -1,7 +1,7 @@
 import { shellQuote } from "../../../../lib/machine/files/formats";
 import { eventually } from "../../../support/eventually";
 import { Machine } from "../../../support/machine";
-import { DOMAIN } from "../closed-cluster";
+import { DOMAIN } from "../security/closed-cluster";
 import { PASSWORD } from "./stack";
 
 const CURL = `curl -fsS -m 120 -u admin:${PASSWORD.value} -b /run/cookies -c /run/cookies`;

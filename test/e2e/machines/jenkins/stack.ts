@@ -25,8 +25,8 @@ import { FakeDownloads } from "../../../fakes/vendors/fake-downloads";
 import { newNetwork, newStack } from "../../../support/cluster";
 import { VendorRepository } from "../../../support/machine";
 import { INTERNET } from "../../../support/machine/internet";
-import { mirror } from "../mirror";
 import { SshAccess } from "../running-cluster";
+import { mirror } from "../software/mirror";
 
 export const PASSWORD = { parameter: "/jenkins/password", value: "7administrator7" };
 

@@ -16,9 +16,9 @@ import { appliedRoles } from "../../../support/plan/planned-roles";
 import { appliedVpc } from "../../../support/plan/planned-vpc";
 import { AdoptedProject, COMMAND } from "../adoption/adopted-project";
 import { bookNetwork, bookRepository, buildByHand, emptyMachines } from "../adoption/book-cluster";
-import { awsCertificate } from "../closed-cluster";
 import { Cluster } from "../cluster";
 import { hostKey } from "../running-cluster";
+import { awsCertificate } from "../security/closed-cluster";
 import { addMarathon } from "./software";
 
 const STACK = "mesosubuntu16";

@@ -6,9 +6,9 @@ import { FakeDownloads } from "../../../fakes/vendors/fake-downloads";
 import { generateSecrets } from "../../../support/aws/generate-secrets";
 import { VendorRepository, vendorRepository } from "../../../support/machine";
 import { appliedRoles } from "../../../support/plan/planned-roles";
-import { awsCertificate } from "../closed-cluster";
+import { downloads } from "../platform/shipping-stacks";
 import { BeforeBoot, RunningCluster, RunningClusterProps } from "../running-cluster";
-import { downloads } from "../shipping-stacks";
+import { awsCertificate } from "../security/closed-cluster";
 import { AGENTS, PlatformSettings, platformStack, VOTERS } from "./stack";
 
 export interface Platform {

@@ -1,9 +1,9 @@
 import type { Status } from "../../../../cli/commands/status/status";
 import { eventually } from "../../../support/eventually";
 import { Machine } from "../../../support/machine";
-import { DOMAIN } from "../closed-cluster";
 import { printFigure } from "../figures";
 import { Run } from "../operator";
+import { DOMAIN } from "../security/closed-cluster";
 import { Platform } from "./platform";
 import { AGENTS, SHOP, VOTERS } from "./stack";
 import { Traffic } from "./traffic";

@@ -27,9 +27,9 @@ import { daemonScript } from "../../../fakes/vendors/fake-downloads";
 import { newNetwork, newStack } from "../../../support/cluster";
 import { VendorRepository } from "../../../support/machine";
 import { INTERNET } from "../../../support/machine/internet";
-import { mirror } from "../mirror";
+import { downloads, PUBLIC_DOMAIN, Settings } from "../platform/shipping-stacks";
 import { SshAccess } from "../running-cluster";
-import { downloads, PUBLIC_DOMAIN, Settings } from "../shipping-stacks";
+import { mirror } from "../software/mirror";
 
 export const VOTERS = ["node-1", "node-2", "node-3"];
 export const AGENTS = ["agents-0001", "agents-0002", "agents-0003"];

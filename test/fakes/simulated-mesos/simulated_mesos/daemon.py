@@ -93,8 +93,8 @@ def start(role, program, flags, version, text):
     name = address.name(flags, Abort if role == "master" else FlagError)
     ready = checks.check(flags, version)
     if role == "master":
-        from .master import Master
-        from .master_http import MasterRoutes
+        from .masters.master import Master
+        from .masters.master_http import MasterRoutes
         zk, pairs = ready
         while zk and zk.problem():  # the real one does not answer before its ZooKeeper client exists
             log.warning(f"no ZooKeeper client for '{zk.hosts}': {zk.problem()}; retrying")

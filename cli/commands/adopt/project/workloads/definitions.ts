@@ -1,6 +1,6 @@
 import { isPlainObject } from "../../../../../lib/core/plain-object";
-import { DefinitionCatalogue } from "../../../../../lib/workloads/definition-catalogue";
-import { KEEP_VALUE } from "../../../../../lib/workloads/kept-values";
+import { DefinitionCatalogue } from "../../../../../lib/workloads/definitions/definition-catalogue";
+import { KEEP_VALUE } from "../../../../../lib/workloads/definitions/kept-values";
 import { Json, JsonObject } from "../../inventory";
 import { whyNotLiteral } from "../text";
 

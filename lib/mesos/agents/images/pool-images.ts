@@ -1,0 +1,197 @@
+import { Construct } from "constructs";
+import { DataAwsCallerIdentity, DataAwsPartition } from "../../../core/aws";
+import { Fn, TerraformStack } from "../../../core/terraform";
+import { hasToken } from "../../../core/tokens";
+import { MachineFragment } from "../../../machine/machine-fragment";
+import { regionOf } from "../../../nodes/aws/location";
+import { networkOf } from "../../../terraform/aws-provider";
+import { canShare, comparable } from "../../../terraform/references";
+import { EcrRepository, matchesPattern, parseRepository } from "../../containers/ecr-repositories";
+import type { MesosAgentPool } from "../mesos-agent-pool";
+import type { MesosAgentPoolProps } from "../mesos-agent-pool-props";
+import type { PoolSettings } from "../pool-settings";
+import { LOG_IN, PULL, repositoryArn, splitInTerraform } from "./ecr-access";
+import { DeclaredRepository, declaredRepository } from "./image-repository";
+
+/** Why the library does not let a pool pull from a repository. */
+export interface Obstacle {
+  /** Follows "because". */
+  readonly reason: string;
+  readonly fix: string;
+}
+
+/** Signs of a user's own login in the content of a machine. */
+const OWN_LOGIN = /\.docker\/config|\.dockercfg|docker login|DOCKER_CONFIG|ecr-credential-helper|docker-credential-/;
+
+/** The library's login sets these variables of the agent. */
+const LOGIN_VARIABLES = ["DOCKER_CONFIG", "CURL_HOME", "AWS_ECR_CACHE_DIR"];
+
+/** Lets the agents of a pool pull the ECR images of its workloads, in addition to `ecrRepositories`. */
+export class PoolImages {
+  private readonly handled = new Set<string>();
+  private readonly registries = new Map<string, string>();
+  /** The role's policy reads this same list during synthesis. */
+  private readonly arns: string[] = [];
+  private listed?: ReadonlyArray<Partial<EcrRepository>>;
+  private home?: Omit<EcrRepository, "name">;
+  /** Why the agents may already log in to registries in a way that the library's login would turn off. */
+  private ownLogin?: string;
+
+  public constructor(
+    private readonly pool: MesosAgentPool,
+    private readonly settings: PoolSettings,
+    private readonly props: MesosAgentPoolProps,
+  ) {
+    settings.model.offer.repositories?.forEach((url) => this.handled.add(comparable(url)));
+  }
+
+  /** Allows pulls from a repository. Returns a function for synthesis, because later constructs can bring their own login. */
+  public allow(workload: Construct, url: string): () => Obstacle | undefined {
+    const key = comparable(url);
+    // With flags.dockerConfig, the user has all credentials.
+    if (this.handled.has(key) || this.settings.model.offer.repositories === undefined) {
+      return () => this.loginObstacle;
+    }
+
+    const declared = declaredRepository(url);
+    const listing = this.listingOf(parseRepository(url) ?? declared);
+    if (listing === "listed") {
+      this.handled.add(key);
+      return () => undefined;
+    }
+    const obstacle = this.obstacleFor(workload, url);
+    if (obstacle !== undefined) {
+      return () => (listing === "missing" ? obstacle : undefined);
+    }
+
+    this.handled.add(key);
+    const repository = this.resolve(url, declared);
+    this.grant(repository);
+    this.logInTo(repository.registry);
+    return () => this.loginObstacle;
+  }
+
+  /** Leaves Docker's configuration to the user, unless the pool's properties have replaced it anyway. */
+  public keepOwnLogin(reason: string): void {
+    if (this.ownLogin !== undefined || (this.props.ecrRepositories ?? this.props.dockerRegistries) !== undefined) {
+      return;
+    }
+    this.ownLogin = reason;
+    if (this.registries.size > 0) {
+      this.settings.late.change({ ecrRegistries: undefined });
+    }
+  }
+
+  private get loginObstacle(): Obstacle | undefined {
+    const fix = `${this.listIt}, which turns off other logins of Docker, or acknowledge this warning if pulls work`;
+    return this.ownLogin === undefined || this.registries.size === 0 ? undefined : { reason: this.ownLogin, fix };
+  }
+
+  private get listIt(): string {
+    return `add the repository to ecrRepositories of ${this.pool.node.path}`;
+  }
+
+  /** Whether the pool's own properties cover a repository. With a reference on either side, that can be unknown. */
+  private listingOf({ registry, name }: Partial<EcrRepository>): "listed" | "unknown" | "missing" {
+    this.listed ??= (this.settings.model.offer.repositories ?? []).map((url) => parseRepository(url) ?? declaredRepository(url));
+    const canMatch = (pattern?: string, value?: string) =>
+      pattern === undefined || value === undefined || matchesPattern(pattern, value);
+    const isLiteral = (text?: string) => text !== undefined && !hasToken(text);
+
+    const matching = this.listed.filter((each) => canMatch(each.registry, registry) && canMatch(each.name, name));
+    if (matching.length === 0) {
+      return "missing";
+    }
+    const isCertain = (each: Partial<EcrRepository>) =>
+      [each.registry, registry].every(isLiteral) && (each.name === "*" || [each.name, name].every(isLiteral));
+    return matching.some(isCertain) ? "listed" : "unknown";
+  }
+
+  private obstacleFor(workload: Construct, url: string): Obstacle | undefined {
+    const { operatingSystem: os, _machines: machines } = this.pool.nodes;
+    if (os.cgroupVersion !== 2) {
+      const fix = "set `pool` to a pool with Debian 12, or Ubuntu 22.04 or later";
+      return { reason: `${os.toString()} has no credential helper for ECR`, fix };
+    }
+    if (!machines.isInAws || machines.userInstanceProfile !== undefined) {
+      const fix = `${this.listIt}, and grant the permissions that synthesis then lists`;
+      return { reason: "the library does not manage the IAM role of its machines", fix };
+    }
+    const variable = LOGIN_VARIABLES.find((name) => this.props.environment?.[name] !== undefined);
+    if (variable !== undefined && this.props.ecrRepositories === undefined) {
+      return {
+        reason: `its environment sets ${variable}`,
+        fix: "remove the variable, or acknowledge this warning if pulls work",
+      };
+    }
+    if (!canShare(url, workload, this.pool)) {
+      const fix = `use a literal URL in the image, or ${this.listIt} as a literal URL`;
+      return { reason: "a reference to the stack of the repository could form a cycle", fix };
+    }
+    return undefined;
+  }
+
+  /** Repositories beside the pool share one expression for their registry, so a further one changes no machine. */
+  private resolve(url: string, { name, homeStack }: DeclaredRepository): EcrRepository {
+    const parsed = parseRepository(url);
+    if (parsed !== undefined) {
+      // A reference in the name can include the tag.
+      return hasToken(parsed.name) ? { ...parsed, name: Fn.regex("^[^:@*]+", parsed.name) as string } : parsed;
+    }
+
+    const split = splitInTerraform(url);
+    if (homeStack !== TerraformStack.of(this.pool) || networkOf(this.pool.nodes)?.provider?.alias !== undefined) {
+      return split;
+    }
+    this.home ??= homeRegistry(new Construct(this.pool, "Registry"));
+    return { ...this.home, name: name ?? split.name };
+  }
+
+  private grant(repository: EcrRepository): void {
+    const profile = this.pool.nodes._machines.aws?.instanceProfile;
+    if (this.arns.push(repositoryArn(repository, profile?.partition)) === 1) {
+      const login = this.props.ecrRepositories === undefined ? [LOG_IN] : [];
+      profile?.addPermissions([...login, { action: PULL, resource: this.arns }]);
+    }
+  }
+
+  private logInTo(registry: string): void {
+    const { ecrRegistries: given = [], late } = this.settings;
+    const key = comparable(registry);
+    if (this.registries.has(key) || given.map(comparable).includes(key)) {
+      return;
+    }
+    if (this.registries.size === 0) {
+      this.watchForOwnLogin();
+    }
+
+    this.registries.set(key, registry);
+    if (this.ownLogin === undefined) {
+      // The order of the applications must not change a machine.
+      const added = [...this.registries].sort(([a], [b]) => (a < b ? -1 : 1)).map(([, each]) => each);
+      late.change({ ecrRegistries: [...given, ...added] });
+    }
+  }
+
+  private watchForOwnLogin(): void {
+    const { hasUserImage, builders } = this.pool.nodes._machines;
+    if (hasUserImage || this.props.flags?.docker !== undefined) {
+      this.keepOwnLogin(`its ${hasUserImage ? "machine image" : "flags.docker"} can have its own login`);
+    }
+
+    const inspect = (role: string, fragment: MachineFragment) => {
+      if (OWN_LOGIN.test(JSON.stringify(fragment))) {
+        this.keepOwnLogin(`${role} seems to log in to a registry`);
+      }
+    };
+    builders[0].fragments.forEach(({ role, fragment }) => inspect(role, fragment));
+    builders[0].beforeEachRole((role, fragment) => inspect(role, fragment()));
+  }
+}
+
+function homeRegistry(scope: Construct): Omit<EcrRepository, "name"> {
+  const { accountId: account } = new DataAwsCallerIdentity(scope, "account");
+  const { dnsSuffix } = new DataAwsPartition(scope, "partition");
+  const region = regionOf(scope);
+  return { account, region, registry: `${account}.dkr.ecr.${region}.${dnsSuffix}` };
+}

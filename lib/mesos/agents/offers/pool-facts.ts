@@ -1,0 +1,48 @@
+import { flagValue } from "../../flags/resolve-flags";
+import { GuardedPort } from "../../security/local-firewall";
+import { TaskMetadata } from "../../security/task-metadata";
+import { PoolImages } from "../images/pool-images";
+import type { MesosAgentPool } from "../mesos-agent-pool";
+import type { MesosAgentPoolProps } from "../mesos-agent-pool-props";
+import { PoolSettings } from "../pool-settings";
+import { PoolSelector, selectPool } from "./pool-selector";
+
+/** What other constructs need of agents that this app defines, besides their offer and their attributes. */
+export interface PoolFacts {
+  readonly containerizers: readonly string[];
+  readonly hasSecretResolver: boolean;
+  /** Ports that the firewall of a closed cluster keeps from tasks. Refresh the nodes after you add one. */
+  readonly guardedPorts: GuardedPort[];
+  /** Why an apply that replaces the machines of this autoscaling pool cannot wait for applications. */
+  readonly whyReplacementsCannotWait?: string;
+  readonly workDir: string;
+  /** The flag `docker_socket`, if it is set. */
+  readonly dockerSocket?: string;
+  /** The property, without its default. */
+  readonly taskMetadata?: TaskMetadata;
+  readonly isDedicated: boolean;
+  readonly images: PoolImages;
+  /** Returns the constraint for the pool. An autoscaling pool gets an attribute for it. */
+  select(): PoolSelector;
+}
+
+export function describePool(
+  pool: MesosAgentPool,
+  settings: PoolSettings,
+  props: MesosAgentPoolProps,
+  whyReplacementsCannotWait: string | undefined,
+): PoolFacts {
+  const { model, guardedPorts } = settings;
+  return {
+    containerizers: model.containerizers,
+    hasSecretResolver: model.flags.some(({ name }) => name === "secret_resolver"),
+    guardedPorts,
+    whyReplacementsCannotWait,
+    workDir: model.workDir,
+    dockerSocket: flagValue(model.flags, "docker_socket"),
+    taskMetadata: props.taskMetadata,
+    isDedicated: props.dedicated === true,
+    images: new PoolImages(pool, settings, props),
+    select: () => selectPool(pool, settings, props),
+  };
+}

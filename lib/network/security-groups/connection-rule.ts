@@ -1,0 +1,253 @@
+import { createHash } from "node:crypto";
+import { Construct } from "constructs";
+import { VpcSecurityGroupEgressRule, VpcSecurityGroupIngressRule } from "../../core/aws";
+import { lastingPath, markAsLibraryConstruct } from "../../core/lasting-path";
+import { TerraformResource, Token } from "../../core/terraform";
+import { registerUnique } from "../../core/unique-keys";
+import { checkValue } from "../../settings/check-value";
+import { followNetwork, networkOf } from "../../terraform/aws-provider";
+import { comparable } from "../../terraform/references";
+import { textOrTemplate } from "../../terraform/template-text";
+import { checkSourceBlock, parseCidrBlock } from "../cidr";
+import { DESCRIPTION } from "../names";
+import { AppConnections, RuleVisitor } from "./app-connections";
+import type { Connections, Peer } from "./connections";
+import { componentEndpoint, FirewallRule, recordHostConnection, reportFirewallRule } from "./host-connections";
+import type { Port } from "./port";
+
+export interface ConnectionRuleProps {
+  readonly from: Connections;
+  readonly to: Connections;
+  readonly port: Port;
+  readonly description: string;
+}
+
+type IngressFromCidrProps = Omit<ConnectionRuleProps, "from"> & { readonly cidrBlock: string };
+type EgressToCidrProps = Omit<ConnectionRuleProps, "to"> & { readonly cidrBlock: string };
+
+/**
+ * An allowed connection between two components: an inbound rule at one end, and an outbound rule at the other. An end without a security group
+ * gets no rule. Synthesis lists the connection for the user's firewalls instead.
+ *
+ * The rules are children of the construct that received the other one, so that stacks depend on each other in one direction only. AWS
+ * rejects duplicate rules, so the app creates each rule once.
+ */
+export class ConnectionRule extends Construct {
+  public static between(scope: Construct, props: ConnectionRuleProps): void {
+    const { from, to, port, description } = props;
+    checkValue(scope.node.path, { description }, DESCRIPTION);
+    const { rules, visitors, keys, edges } = AppConnections.of(scope);
+    rules.push([scope, props]);
+    keys.add(keyOf(props));
+    visitors.forEach((visit) => visit(scope, props));
+    if ("cidrBlocks" in from._peer || "cidrBlocks" in to._peer) {
+      ConnectionRule.withoutGroups(scope, props, from._peer, to._peer);
+      return;
+    }
+    ConnectionRule.removeDefault(scope, props);
+    const key = edgeKey(from.securityGroupId, to.securityGroupId, port);
+    if (edges.has(key)) {
+      return;
+    }
+    const edge = new ConnectionRule(scope, edgeId(props));
+    edges.set(key, edge);
+    const rule = ruleOf(port, description);
+    const ingress = new VpcSecurityGroupIngressRule(edge, "Ingress", {
+      ...rule,
+      securityGroupId: to.securityGroupId,
+      referencedSecurityGroupId: from.securityGroupId,
+    });
+    const egress = new VpcSecurityGroupEgressRule(edge, "Egress", {
+      ...rule,
+      securityGroupId: from.securityGroupId,
+      referencedSecurityGroupId: to.securityGroupId,
+    });
+    // An imported group has no network, so it gets the network of its first peer.
+    const [source, target] = [networkOf(from._scope), networkOf(to._scope)];
+    followNetwork(from._scope, source ?? target);
+    followNetwork(to._scope, target ?? source);
+    followNetwork(egress, source ?? target);
+    followNetwork(ingress, target ?? source);
+    to._onNewClient?.();
+  }
+
+  /**
+   * Like `between()`, but the user's rule for the same connection wins, even a later one. A deployed rule must keep its address, because
+   * Terraform can create the new one first, and AWS rejects it as a duplicate.
+   */
+  public static byDefault(scope: Construct, props: ConnectionRuleProps): void {
+    const { keys, defaults } = AppConnections.of(scope);
+    const key = keyOf(props);
+    if (!keys.has(key)) {
+      ConnectionRule.between(scope, props);
+      defaults.set(key, [scope, props]);
+    }
+  }
+
+  /** Visits each connection between two components of an app, including those that the app adds later. */
+  public static forEach(construct: Construct, visit: RuleVisitor): void {
+    const { rules, visitors } = AppConnections.of(construct);
+    visitors.push(visit);
+    rules.forEach((rule) => visit(...rule));
+  }
+
+  /** The rules that a construct has created so far. */
+  public static resourcesIn({ node }: Construct): TerraformResource[] {
+    const edges = node.children.filter((child) => child instanceof ConnectionRule);
+    return edges.flatMap((edge) => edge.node.children.filter(TerraformResource.isTerraformResource));
+  }
+
+  /** The rules of one connection, whichever construct has created them. */
+  public static resourcesBetween(from: Connections, to: Peer, port: Port): TerraformResource[] {
+    const { edges } = AppConnections.of(from._scope);
+    const endsOf = (peer: Peer) => ("cidrBlocks" in peer ? peer.cidrBlocks : [peer.securityGroupId]);
+    const keys = endsOf(from._peer).flatMap((source) => endsOf(to).map((target) => edgeKey(source, target, port)));
+    return keys.flatMap((key) => edges.get(key)?.node.children.filter(TerraformResource.isTerraformResource) ?? []);
+  }
+
+  /** Reverts `between()` for two security groups. */
+  public static remove(scope: Construct, props: ConnectionRuleProps): void {
+    if (scope.node.tryRemoveChild(edgeId(props))) {
+      AppConnections.of(scope).edges.delete(edgeKey(props.from.securityGroupId, props.to.securityGroupId, props.port));
+    }
+  }
+
+  /** Allows connections between the members of a group. */
+  public static withinGroup(scope: Construct, connections: Connections, port: Port, description: string): void {
+    ConnectionRule.between(scope, { from: connections, to: connections, port, description });
+  }
+
+  /** Allows connections from a network. */
+  public static fromCidr(scope: Construct, { cidrBlock, to, port, description }: IngressFromCidrProps): void {
+    checkValue(scope.node.path, { description }, DESCRIPTION);
+    checkSourceBlock(scope.node.path, "cidrBlock", cidrBlock);
+    if ("cidrBlocks" in to._peer) {
+      recordHostConnection(scope, { from: { cidrBlock }, to: componentEndpoint(to), port, description });
+      ConnectionRule.reportOnce(scope, { from: [cidrBlock], to: to._peer.cidrBlocks, port, description });
+      return;
+    }
+    const { edges } = AppConnections.of(scope);
+    const key = edgeKey(cidrBlock, to.securityGroupId, port);
+    if (edges.has(key)) {
+      return;
+    }
+    const edge = new ConnectionRule(scope, freeId(scope, `${blockName(cidrBlock)}-to-${edgeEnd(to, port)}-${digest(to._scope)}`));
+    edges.set(key, edge);
+    followNetwork(edge, networkOf(to._scope));
+    new VpcSecurityGroupIngressRule(edge, "Ingress", {
+      ...ruleOf(port, description),
+      securityGroupId: to.securityGroupId,
+      cidrIpv4: cidrBlock,
+    });
+    to._onNewClient?.();
+  }
+
+  /** Allows connections to a network. */
+  public static toCidr(scope: Construct, { from, cidrBlock, port, description }: EgressToCidrProps): void {
+    checkValue(scope.node.path, { description }, DESCRIPTION);
+    if (!Token.isUnresolved(cidrBlock)) {
+      parseCidrBlock(scope.node.path, "cidrBlock", cidrBlock);
+    }
+    if ("cidrBlocks" in from._peer) {
+      recordHostConnection(scope, { from: componentEndpoint(from), to: { cidrBlock }, port, description });
+      ConnectionRule.reportOnce(scope, { from: from._peer.cidrBlocks, to: [cidrBlock], port, description });
+      return;
+    }
+    const { edges } = AppConnections.of(scope);
+    const key = edgeKey(from.securityGroupId, cidrBlock, port);
+    if (edges.has(key)) {
+      return;
+    }
+    const end = `${blockName(cidrBlock)}-${portName(port)}`;
+    const edge = new ConnectionRule(scope, freeId(scope, `${from.name}-to-${end}-${digest(from._scope)}`));
+    edges.set(key, edge);
+    followNetwork(edge, networkOf(from._scope));
+    new VpcSecurityGroupEgressRule(edge, "Egress", {
+      ...ruleOf(port, description),
+      securityGroupId: from.securityGroupId,
+      cidrIpv4: cidrBlock,
+    });
+  }
+
+  private static removeDefault(scope: Construct, props: ConnectionRuleProps): void {
+    const { defaults } = AppConnections.of(scope);
+    const rule = defaults.get(keyOf(props));
+    if (rule !== undefined) {
+      defaults.delete(keyOf(props));
+      ConnectionRule.remove(...rule);
+    }
+  }
+
+  /** If one end has a security group, its rules use the addresses of the other end. */
+  private static withoutGroups(scope: Construct, edge: ConnectionRuleProps, from: Peer, to: Peer): void {
+    if ("cidrBlocks" in from && "securityGroupId" in to) {
+      from.cidrBlocks.forEach((cidrBlock) => ConnectionRule.fromCidr(scope, { ...edge, cidrBlock }));
+    }
+    if ("securityGroupId" in from && "cidrBlocks" in to) {
+      to.cidrBlocks.forEach((cidrBlock) => ConnectionRule.toCidr(scope, { ...edge, cidrBlock }));
+    }
+    if ("cidrBlocks" in from && "cidrBlocks" in to) {
+      recordHostConnection(scope, { ...edge, from: componentEndpoint(edge.from), to: componentEndpoint(edge.to) });
+    }
+    const end = (name: string, at: Peer) => ("cidrBlocks" in at ? at.cidrBlocks : name);
+    ConnectionRule.reportOnce(scope, { ...edge, from: end(edge.from.name, from), to: end(edge.to.name, to) });
+  }
+
+  /** Lists a connection once. A single machine that connects to itself needs no firewall rule. */
+  private static reportOnce(scope: Construct, rule: FirewallRule): void {
+    const { from, to, port } = rule;
+    const [source, target] = [from, to].map((end) => [end].flat().join());
+    const isAlone = source === target && from.length === 1;
+    if (!isAlone && registerUnique(scope, "firewall", source, target, port.toString()) === undefined) {
+      reportFirewallRule(scope, rule);
+    }
+  }
+
+  private constructor(scope: Construct, id: string) {
+    super(scope, id);
+    markAsLibraryConstruct(this);
+  }
+}
+
+function ruleOf({ fromPort, toPort, protocol }: Port, description: string) {
+  return { fromPort, toPort, ipProtocol: protocol, description: textOrTemplate(description) };
+}
+
+function keyOf({ from, to, port }: ConnectionRuleProps): string {
+  return comparable(JSON.stringify([from._peer, to._peer, port.toString()]));
+}
+
+/** Each end is the ID of a security group, or an IPv4 block. */
+function edgeKey(from: string, to: string, port: Port): string {
+  return comparable(JSON.stringify([from, to, port.toString()]));
+}
+
+function edgeId({ from, to, port }: ConnectionRuleProps): string {
+  return `${from.name}-to-${edgeEnd(to, port)}-${digest(from._scope, to._scope)}`;
+}
+
+function edgeEnd(to: Connections, port: Port): string {
+  return `${to.name}-${portName(port)}`;
+}
+
+function portName(port: Port): string {
+  return port.toString().replace("/", "-");
+}
+
+function blockName(cidrBlock: string): string {
+  return Token.isUnresolved(cidrBlock) ? "network" : cidrBlock.replace(/[./]/g, "-");
+}
+
+/** Distinguishes connections of groups with the same name. */
+function digest(...ends: Construct[]): string {
+  return createHash("sha256").update(ends.map(lastingPath).join("\n")).digest("hex").slice(0, 8);
+}
+
+/** IDs cannot distinguish blocks that are Terraform references, so this adds a number. */
+function freeId(scope: Construct, id: string): string {
+  let free = id;
+  for (let count = 2; scope.node.tryFindChild(free) !== undefined; count++) {
+    free = `${id}-${count}`;
+  }
+  return free;
+}

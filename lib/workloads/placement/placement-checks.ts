@@ -1,0 +1,224 @@
+import { Construct } from "constructs";
+import { checkLater } from "../../core/check-later";
+import { ErrorDetails } from "../../core/errors";
+import { WarningDetails, withId } from "../../core/warning-ids";
+import { isUnresolved } from "../../machine/unresolved";
+import { hasInstanceStore, STORE_ATTRIBUTE } from "../../mesos/agents/disks/instance-store";
+import { isDedicated } from "../../mesos/agents/offers/pool-selector";
+import { IMesosMasters } from "../../mesos/cluster";
+import { canRunTasks } from "../../mesos/security/task-user";
+import { ANY_EC2_NAME } from "../../nodes/auto-scaling/possible-names";
+import { Agents, isScaling, mostValues } from "./agent-values";
+import { AgentRequirements, avoidsDedicatedPools, Match, matchAgents, poolsFor } from "./matching-agents";
+import { missingIsolators } from "./needed-isolators";
+import { matchRoles } from "./role-checks";
+
+/** Users that every image of Debian and Ubuntu has, and the logins of the public images. */
+const SYSTEM_USERS = "root daemon bin sys mail proxy www-data backup nobody ubuntu admin centos ec2-user".split(" ");
+
+/** Reports at the end of the synthesis, when all pools are known, why something would wait forever for an agent. */
+export function validatePlacement(
+  scope: Construct,
+  masters: IMesosMasters,
+  requirements: AgentRequirements,
+  principal?: string,
+): void {
+  if ((requirements.volumes ?? []).length > 0) {
+    masters._pools.volumePlacements.push((pool) => matchAgents([pool], requirements).mismatch === undefined);
+  }
+
+  // Imported masters usually have agents that this app does not know.
+  const isCertain = masters._nodes !== undefined && requirements.instances !== 0;
+  checkLater(scope, () => {
+    const preferred = place(masters, requirements);
+    // A framework accepts an agent whose GPUs are all in use, and a different app can add agents without GPUs, so such work can run.
+    const { gpuAgents, resources } = requirements;
+    const canFallBack = preferred.mismatch !== undefined && gpuAgents !== undefined && !resources.gpus;
+    const { agents, mismatch } = canFallBack ? place(masters, { ...requirements, gpuAgents: undefined }) : preferred;
+    const volumes = volumesOnScaling(agents, masters, requirements);
+    const warnings = [
+      mismatch === undefined ? withId("only-agents-with-gpus", preferred.mismatch) : undefined,
+      ...missingIsolators(agents, requirements.subject, requirements.isolators),
+      volumes.warning,
+      mismatch === undefined ? withId("no-resources-in-role", wrongRoles(agents, masters, requirements)) : undefined,
+      stuckUpdate(agents, requirements),
+      unknownUser(agents, requirements),
+    ];
+    const errors = [
+      mismatch && (onlyDedicatedPools(masters, requirements) ?? mismatch),
+      volumes.error ?? volumesOnInstanceStore(agents, masters, requirements),
+      refusedUser(masters, `user of ${requirements.subject}`, requirements.user, principal),
+    ];
+    return isCertain
+      ? { errors, warnings }
+      : { warnings: [...errors.map((error) => withId("no-suitable-agent", error)), ...warnings] };
+  });
+}
+
+/** Otherwise, the error would ask for something that a pool already has. */
+function onlyDedicatedPools(masters: IMesosMasters, requirements: AgentRequirements): ErrorDetails | undefined {
+  const fitting = poolsFor(masters, { ...requirements, ignoresDedication: true });
+  return avoidsDedicatedPools(requirements) && fitting.length > 0 && fitting.every(isDedicated)
+    ? matchAgents(fitting, requirements).mismatch
+    : undefined;
+}
+
+function place(masters: IMesosMasters, requirements: AgentRequirements): Match {
+  const { agents, mismatch = tooFewAgents(agents, requirements) } = matchAgents(masters._pools.all, requirements);
+  return { agents, mismatch };
+}
+
+/** Marathon reserves a volume on any matching agent, and waits for that agent even if it is gone. */
+function volumesOnScaling(
+  matching: readonly Agents[],
+  masters: IMesosMasters,
+  requirements: AgentRequirements,
+): { readonly error?: ErrorDetails; readonly warning?: WarningDetails } {
+  const { subject, volumes = [] } = requirements;
+  if (volumes.length === 0) {
+    return {};
+  }
+  const hasNoOthers = matching.every(isScaling);
+  const agents = hasNoOthers ? matching : matchRoles(matching, masters._pools.reservations, requirements).agents;
+  const pools = agents.filter(isScaling).map(({ pool }) => pool.node.path);
+  if (pools.length === 0) {
+    return {};
+  }
+  const reason = `${pools.join(", ")}, because AWS deletes machines of an autoscaling pool together with their disks`;
+  return hasNoOthers
+    ? {
+        error: {
+          what: `persistent volumes of ${subject} cannot be in ${reason}`,
+          fix: "add a matching fixed pool, or use an external volume",
+        },
+      }
+    : {
+        warning: {
+          id: "volumes-on-scaling-pool",
+          what: `persistent volumes of ${subject} can lose their data in ${reason}`,
+          fix: `add the constraint MarathonConstraint.unlike("hostname", "${ANY_EC2_NAME}"), or select a fixed pool by its attributes`,
+        },
+      };
+}
+
+/** A stop also erases the agent's record of volumes on other disks. No deployed stack has such a pool, so one match is an error. */
+function volumesOnInstanceStore(
+  matching: readonly Agents[],
+  masters: IMesosMasters,
+  requirements: AgentRequirements,
+): ErrorDetails | undefined {
+  const { subject, volumes = [] } = requirements;
+  const isErased = ({ pool }: Agents) => hasInstanceStore(pool);
+  if (volumes.length === 0 || !matching.some(isErased)) {
+    return undefined;
+  }
+  const hasNoOthers = matching.every((agents) => isErased(agents) || isScaling(agents));
+  const agents = hasNoOthers ? matching : matchRoles(matching, masters._pools.reservations, requirements).agents;
+  const pools = agents.filter(isErased).map(({ pool }) => pool.node.path);
+  return pools.length === 0
+    ? undefined
+    : {
+        what: `persistent volumes of ${subject} cannot be in ${pools.join(", ")}, because a stop erases the disks of \`instanceStore\``,
+        fix: hasNoOthers
+          ? "add a matching fixed pool without instanceStore, or use an external volume"
+          : `add the constraint MarathonConstraint.unlike("${STORE_ATTRIBUTE}", "true")`,
+      };
+}
+
+/** Operators and other frameworks can reserve resources too, so this is no error. */
+function wrongRoles(
+  agents: readonly Agents[],
+  masters: IMesosMasters,
+  requirements: AgentRequirements,
+): ErrorDetails | undefined {
+  const { agents: usable, mismatch } = matchRoles(agents, masters._pools.reservations, requirements);
+  const tooFew = mismatch === undefined ? tooFewAgents(usable, requirements) : undefined;
+  return tooFew
+    ? { ...tooFew, what: `${tooFew.what} with resources of the role ${requirements.roles?.names.join(" or ")}` }
+    : mismatch;
+}
+
+function tooFewAgents(
+  agents: readonly Agents[],
+  { subject, instances = 1, constraints = [], ports = [] }: AgentRequirements,
+): ErrorDetails | undefined {
+  const count = (field: string) => mostValues(agents, field) ?? Infinity;
+  const limits = constraints.map(({ _field, _operator, _value }) => ({
+    most: mostInstances(_operator, _value, instances, () => count(_field)),
+    reason:
+      _operator === "GROUP_BY"
+        ? `the constraint ${_field} GROUP_BY expects ${String(_value)} different values, and so`
+        : `the constraint ${_field} ${_operator}`,
+    fix:
+      _operator === "GROUP_BY" ? `expect only ${count(_field)} values, or add agents with other values of ${_field}` : undefined,
+  }));
+  const ofPorts = ports.map((port) => ({ most: count("hostname"), reason: `the fixed port ${port}`, fix: undefined }));
+  const limit = [...limits, ...ofPorts].find(({ most }) => most < instances);
+  return (
+    limit && {
+      what: `instances of ${subject} must be at most ${limit.most}, because ${limit.reason} allows no more on the matching agents`,
+      got: instances,
+      fix: limit.fix ?? "reduce instances, add agents, or change the constraints and ports",
+    }
+  );
+}
+
+/** @param values counts the different values of the constraint's field */
+function mostInstances(operator: string, value: unknown, instances: number, values: () => number): number {
+  if (operator === "UNIQUE" || operator === "MAX_PER") {
+    return values() * (typeof value === "number" ? value : 1);
+  }
+  // Marathon waits for all the groups that it expects.
+  return operator === "GROUP_BY" && typeof value === "number" && values() < Math.min(value, instances) ? values() : Infinity;
+}
+
+/** The first deployment works, so this is no error. Constraints count only new instances, and do not block an update. */
+function stuckUpdate(
+  agents: readonly Agents[],
+  { subject, instances = 1, ports = [], upgrade }: AgentRequirements,
+): WarningDetails | undefined {
+  const keepsAll = upgrade !== undefined && Math.ceil(instances * upgrade.minimumHealthCapacity) === instances;
+  return keepsAll && ports.length > 0 && mostValues(agents, "hostname") === instances
+    ? {
+        id: "update-blocked-by-port",
+        what: `every change of ${subject} will wait forever, because its old instances hold the port ${ports[0]} on all matching agents`,
+        fix: `set ${upgrade.property} to { minimumHealthCapacity: ${instances === 1 ? 0 : 0.5}, maximumOverCapacity: 0 }, or add an agent`,
+      }
+    : undefined;
+}
+
+/** The masters would fail every task, and the framework would try again forever. */
+export function refusedUser(
+  { _security: { acls, taskUser } }: IMesosMasters,
+  property: string,
+  given?: string,
+  principal?: string,
+): ErrorDetails | undefined {
+  const user = given ?? taskUser ?? "root";
+  const isKnown = acls !== undefined && !isUnresolved(JSON.stringify([acls.acls.runTasks, user, principal]));
+  return !isKnown || canRunTasks(acls.acls, principal, user)
+    ? undefined
+    : {
+        what: `${property} must be a user that the ACLs of the masters allow`,
+        got: user,
+        fix:
+          user !== "root"
+            ? "allow it in acls.runTasks"
+            : taskUser === undefined
+              ? "set `taskUser` on the masters, or use a different user"
+              : "remove it, because `taskUser` refuses root",
+      };
+}
+
+/** Other tools can create users, so this is no error. */
+function unknownUser(agents: readonly Agents[], { subject, user = "root" }: AgentRequirements): WarningDetails | undefined {
+  const lacking = agents.find(({ pool }) => pool._nodes?._machines.users?.includes(user) === false);
+  return lacking === undefined || SYSTEM_USERS.includes(user) || isUnresolved(user)
+    ? undefined
+    : {
+        id: "unknown-task-user",
+        what: `user of ${subject} must exist on the agents of ${lacking.pool.node.path}, or its tasks fail there`,
+        got: user,
+        fix: "use nobody, or give the pool an `image` with this user",
+      };
+}

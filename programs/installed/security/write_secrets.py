@@ -1,0 +1,85 @@
+"""write-secrets DESCRIPTION: fetches secrets, and writes the files that the description lists.
+
+It gets all secrets before it writes the first file. If AWS does not return a secret at a later boot, all files stay unchanged.
+"""
+
+import base64
+import json
+import os
+import random
+import sys
+import time
+from typing import Any, Dict
+
+from programs.installed.security.secret_formats import escape_secret
+from programs.shared.aws_errors import AwsError
+from programs.shared.secret_file import replace_secret_file
+from programs.shared.secret_store import fetch_secret
+
+
+class FetchError(Exception):
+    """AWS has not returned a secret."""
+
+
+def fetch_with_retries(name, attempts):
+    # type: (str, int) -> bytes
+    for _ in range(attempts):
+        try:
+            return fetch_secret(name)
+        except Exception as error:
+            reason = "%s: %s %s" % (name, error, error.body.decode("ascii", "ignore") if isinstance(error, AwsError) else "")
+        time.sleep(random.uniform(1, 9))
+    raise FetchError(reason)
+
+
+def content_of(piece, fetched, attempts):
+    # type: (Dict[str, Any], Dict[str, bytes], int) -> bytes
+    """Adds new secrets to `fetched`, so that all files get the same value."""
+    if "base64" in piece:
+        return base64.b64encode(b"".join(content_of(part, fetched, attempts) for part in piece["base64"]))
+    name = piece.get("secret", "")
+    if name and name not in fetched:
+        fetched[name] = fetch_with_retries(name, attempts)
+    data = fetched[name] if name else piece["text"].encode("utf-8")
+    if len(piece) == 1:
+        return data
+    try:
+        text = data.decode("utf-8")
+        if "field" in piece:
+            # The addition fails for everything but a string.
+            text = json.loads(text)[piece["field"]] + ""
+    except Exception:
+        raise ValueError("%s: must be UTF-8 text, and a jsonField must name a string in it" % name)
+    return escape_secret(name or "plain text", text, piece.get("escape", "")).encode("utf-8")
+
+
+def main():
+    # type: () -> None
+    path = sys.argv[1]
+    has_all_files = False
+    try:
+        with open(path) as description:
+            files = json.load(description)
+        # A file that is newer than the description is from an earlier boot.
+        described_at = os.path.getmtime(path)
+        has_all_files = all(os.path.isfile(file["path"]) and os.path.getmtime(file["path"]) > described_at for file in files)
+        fetched = {}  # type: Dict[str, bytes]
+        contents = []
+        for file in files:
+            path = file["path"]
+            contents.append(b"".join(content_of(piece, fetched, 5 if has_all_files else 30) for piece in file["content"]))
+        for file, data in zip(files, contents):
+            path = file["path"]
+            if not os.path.isdir(os.path.dirname(path)):
+                os.makedirs(os.path.dirname(path), 0o755)
+            replace_secret_file(file, data)
+    except Exception as error:
+        line = "write-secrets: %s: %s" % (path, " ".join(str(error).split()))
+        if not (has_all_files and isinstance(error, FetchError)):
+            sys.exit(line)
+        # The prefix makes it a warning in the journal.
+        sys.stderr.write("<4>%s; keeping the existing files\n" % line)
+
+
+if __name__ == "__main__":
+    main()
