@@ -5,8 +5,11 @@ const { TestEnvironment } = require("jest-environment-node");
 const { cpuSeconds, logCpu } = require("./cpu-log");
 const { recordOutputFolders, removeOutputFolders } = require("./output-folders");
 const { checkpointTokens } = require("./token-checkpoint");
+const { hideRealAws } = require("./without-aws");
 
 const packages = join(__dirname, "../..", "node_modules");
+
+hideRealAws();
 
 // No apply of a test may ask a real vendor. test/support/terraform/early-check.ts turns the check on, with simulated vendors.
 process.env.MESOS_CONSTRUCTS_EARLY_CHECK = "off";

@@ -39,7 +39,7 @@ const stackWith = (settings: Provider) => {
 beforeAll(() => writeFileSync(join(folder, "aws"), FAKE, { mode: 0o755 }));
 beforeEach(async () => {
   rmSync(join(folder, "aws.log"), { force: true });
-  jest.replaceProperty(libraryGlobals.process, "env", { PATH: `${folder}:/usr/bin:/bin`, AWS_EC2_METADATA_DISABLED: "true" });
+  jest.replaceProperty(libraryGlobals.process, "env", { PATH: `${folder}:/usr/bin:/bin` });
   expect(await outputOf("sh", () => ["-c", "command -v aws"])).toBe(`${folder}/aws\n`);
 });
 afterEach(() => jest.restoreAllMocks());

@@ -18,7 +18,6 @@ beforeAll(() => {
   const env = {
     PATH: process.env.PATH,
     HOME: layout,
-    AWS_EC2_METADATA_DISABLED: "true",
     PYTHONPATH: ["aws", "cloud", "machines"].map((each) => join(PROJECT, "emulator", each)).join(":"),
   };
   seen = JSON.parse(output(pythonWithMoto(), [join(__dirname, "gateway-client.py"), layout], { env }));

@@ -11,7 +11,7 @@ import {
   MONITORING,
   plannedInstances,
   prometheusProgram,
-  WITHOUT_AWS,
+  WITHOUT_PROXY,
 } from "../support/services/prometheus";
 import { HANGS, temporaryFolder } from "../support/tools";
 import { monitored } from "./monitored";
@@ -122,7 +122,7 @@ describeUnless(missingForPrometheus(), "the real promtool", () => {
   jest.setTimeout(HANGS);
   const folder = temporaryFolder();
   const promtool = (...args: string[]) =>
-    promisify(execFile)(prometheusProgram("promtool"), args, { env: WITHOUT_AWS }).then(
+    promisify(execFile)(prometheusProgram("promtool"), args, { env: WITHOUT_PROXY }).then(
       ({ stdout }) => stdout,
       (error: Error & { stdout: string }) => `${error.message}${error.stdout}`,
     );

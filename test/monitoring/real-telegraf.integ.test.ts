@@ -14,7 +14,7 @@ import { Synthesized } from "../support/cluster";
 import { describeUnless } from "../support/describe-unless";
 import { eventually } from "../support/eventually";
 import { certificateOf, newAuthority } from "../support/keys/certificate";
-import { WITHOUT_AWS } from "../support/services/prometheus";
+import { WITHOUT_PROXY } from "../support/services/prometheus";
 import { HANGS, output, temporaryFolder } from "../support/tools";
 import { monitored } from "./monitored";
 
@@ -162,7 +162,7 @@ describeUnless(TELEGRAF === undefined ? ["TELEGRAF"] : [], "the real Telegraf wi
       response.end(method === "PUT" ? "token" : '[{"State":"active"}]'),
     );
     const env = {
-      ...WITHOUT_AWS,
+      ...WITHOUT_PROXY,
       ...fakeAws,
       AWS_ENDPOINT_URL: `http://127.0.0.1:${await listen(cloudWatch)}`,
       AWS_EC2_METADATA_SERVICE_ENDPOINT: `http://127.0.0.1:${await listen(metadata)}`,

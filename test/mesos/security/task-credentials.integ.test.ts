@@ -32,7 +32,7 @@ function runStory(folder: string): Record<string, string> {
     "remove.sh": commandsOf("ExecStopPost"),
   };
   Object.entries(files).forEach(([name, content]) => writeFileSync(join(folder, name), content));
-  const env = { PATH: process.env.PATH, HOME: folder, AWS_EC2_METADATA_DISABLED: "true" };
+  const env = { PATH: process.env.PATH, HOME: folder };
   return JSON.parse(output("unshare", [...NAMESPACES, pythonWithMoto(), "-B", STORY, JOBS.identity], { cwd: folder, env }));
 }
 

@@ -40,7 +40,6 @@ export class Project {
     PATH: `${this.folder}:${process.env.PATH}`,
     HOME: this.folder,
     TMPDIR: join(this.folder, "tmp"),
-    AWS_EC2_METADATA_DISABLED: "true",
   };
 
   public readonly program = join(this.folder, "build/cli/main.js");

@@ -111,5 +111,5 @@ export async function configurePrometheus(folder: string, { instances, authority
   return { file, stop: () => ec2.stdin.end() };
 }
 
-/** An environment without a proxy, in which a program cannot ask the metadata service for credentials. */
-export const WITHOUT_AWS = { PATH: process.env.PATH, AWS_EC2_METADATA_DISABLED: "true" };
+/** An environment in which a program reaches the fakes directly. */
+export const WITHOUT_PROXY = { PATH: process.env.PATH };

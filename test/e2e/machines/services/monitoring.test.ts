@@ -45,7 +45,7 @@ import {
   grafanaPanels,
   plannedInstances,
   prometheusProgram,
-  WITHOUT_AWS,
+  WITHOUT_PROXY,
 } from "../../../support/services/prometheus";
 import { realTraefikRelease } from "../../../support/services/real-traefik";
 import { temporaryFolder } from "../../../support/tools";
@@ -152,12 +152,12 @@ describeMachines("a real Prometheus and a real Telegraf", () => {
       prometheusProgram("prometheus"),
       ...options,
     ];
-    prometheus = spawn(program, args, { env: WITHOUT_AWS, stdio: ["ignore", "ignore", openSync(join(folder, "log"), "w")] });
+    prometheus = spawn(program, args, { env: WITHOUT_PROXY, stdio: ["ignore", "ignore", openSync(join(folder, "log"), "w")] });
   }
 
   async function api<T>(path: string, ...options: string[]): Promise<T> {
     const [program, ...args] = [...enter, "curl", "-qfsS", "-m", "20", ...options, `http://127.0.0.1:9090/api/v1/${path}`];
-    const { stdout } = await promisify(execFile)(program, args, { env: WITHOUT_AWS }).catch((error: Error) => {
+    const { stdout } = await promisify(execFile)(program, args, { env: WITHOUT_PROXY }).catch((error: Error) => {
       throw new Error(`${error.message}${readFileSync(join(folder, "log"), "utf8").slice(-2000)}`);
     });
     return JSON.parse(stdout).data;
