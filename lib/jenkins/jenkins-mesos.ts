@@ -98,14 +98,14 @@ export class JenkinsMesos extends Construct implements IJenkinsMesos {
     // Unless `nodes` is set: one instance, its A and PTR records, an IAM role, and a bucket if the user data is too large.
     this.nodes = createMachine(this, props);
 
-    const settings = resolveSettings(this, props);
+    const settings = resolveSettings(this, this.nodes, props);
     const { model } = settings;
     this.url = model.url;
-    warnAboutSettings(this, settings);
+    warnAboutSettings(this, this.nodes, settings);
 
     this.connections = createSecurityGroup(this, this.nodes, "Jenkins", props.securityGroupId);
-    registerAndConnectToCluster(this, settings);
-    openPortToOperators(this, settings);
+    registerAndConnectToCluster(this, this.nodes, this.connections, settings);
+    openPortToOperators(this.connections, settings);
 
     // Internal, unless `internetFacing` is set. With `hostedZoneId`, also DNS records, and by default a certificate.
     const entrance =
@@ -113,13 +113,13 @@ export class JenkinsMesos extends Construct implements IJenkinsMesos {
     this.loadBalancerDnsName = entrance?.balancer.dnsName;
 
     // User data, and a data volume for its home.
-    this.readiness = installJenkins(this, settings);
+    this.readiness = installJenkins(this, this.nodes, this.connections, settings);
 
     // Software on the agents, and their rules to reach Jenkins.
-    const pools = preparePoolsForBuilds(this, settings);
+    const pools = preparePoolsForBuilds(this, this.connections, settings);
 
     // For operators.
-    this.commands = addJenkinsOutput(this, model);
+    this.commands = addJenkinsOutput(this, this.nodes, model, entrance?.balancer.dnsName);
 
     warnAboutBuilds(this, settings, pools);
     warnAboutSoftware(this, settings);

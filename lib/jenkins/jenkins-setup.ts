@@ -6,6 +6,7 @@ import { libprocessTls, registerFramework } from "../frameworks/framework-connec
 import { registrationOf, withRegistration } from "../frameworks/registration";
 import { clientConnection } from "../mesos/security/security-model";
 import { checkSameVpc } from "../network/network-context";
+import { Connections } from "../network/security-groups/connections";
 import { Port } from "../network/security-groups/port";
 import { resolveNodes } from "../nodes/component-nodes";
 import { addOutput, ConnectCommands } from "../nodes/component-outputs";
@@ -18,7 +19,6 @@ import { javaForJenkins } from "./controller/java-for-jenkins";
 import { checkYamlSources } from "./controller/jenkins-java-options";
 import { JenkinsPackages } from "./controller/jenkins-packages";
 import { jenkinsRole } from "./controller/jenkins-role";
-import type { JenkinsMesos } from "./jenkins-mesos";
 import { JenkinsMesosProps } from "./jenkins-mesos-props";
 import { JenkinsModel, resolveJenkins } from "./jenkins-model";
 import { lockedPlugins } from "./plugins/locked-plugins";
@@ -52,12 +52,12 @@ export function createMachine(jenkins: Construct, props: JenkinsMesosProps): INa
   return nodes;
 }
 
-export function resolveSettings(jenkins: JenkinsMesos, given: JenkinsMesosProps): ResolvedJenkins {
+export function resolveSettings(jenkins: Construct, nodes: INamedNodes, given: JenkinsMesosProps): ResolvedJenkins {
   const { path } = jenkins.node;
-  const { operatingSystem, fqdns } = jenkins.nodes;
+  const { operatingSystem, fqdns } = nodes;
   const { masters, packages = JenkinsPackages.stable() } = given;
 
-  const closed = closedFramework(jenkins, masters, jenkins.nodes, given.frameworkName ?? "jenkins");
+  const closed = closedFramework(jenkins, masters, nodes, given.frameworkName ?? "jenkins");
   const { authentication = closed?.authentication, agentUser = closed?.taskUser } = given;
   const props = { ...given, authentication, agentUser };
 
@@ -80,8 +80,12 @@ export function resolveSettings(jenkins: JenkinsMesos, given: JenkinsMesosProps)
 }
 
 /** Registers the framework, and connects it to the cluster. */
-export function registerAndConnectToCluster(jenkins: JenkinsMesos, { model, props, library }: ResolvedJenkins): void {
-  const { nodes, connections } = jenkins;
+export function registerAndConnectToCluster(
+  jenkins: Construct,
+  nodes: INamedNodes,
+  connections: Connections,
+  { model, props, library }: ResolvedJenkins,
+): void {
   const { masters } = props;
 
   registerFramework(jenkins, {
@@ -98,18 +102,20 @@ export function registerAndConnectToCluster(jenkins: JenkinsMesos, { model, prop
 }
 
 /** Lets operators reach the web interface. */
-export function openPortToOperators({ connections }: JenkinsMesos, { model, props }: ResolvedJenkins): void {
+export function openPortToOperators(connections: Connections, { model, props }: ResolvedJenkins): void {
   const http = Port.tcp(model.httpPort);
   props.operatorCidrs?.forEach((cidr) => connections.allowFromCidr(cidr, http, "operators to Jenkins"));
 }
 
 /** Gives the machine the service and the volume for its home. */
 export function installJenkins(
-  jenkins: JenkinsMesos,
+  jenkins: Construct,
+  nodes: INamedNodes,
+  connections: Connections,
   { model, props, packages, java, library }: ResolvedJenkins,
 ): ReadinessProbe {
   const { path } = jenkins.node;
-  const { operatingSystem, _machines } = jenkins.nodes;
+  const { operatingSystem, _machines } = nodes;
   const { masters, authentication } = props;
 
   const installed = {
@@ -124,12 +130,12 @@ export function installJenkins(
   const isOnMasters = _machines.whole === masters._nodes?._machines.whole;
   _machines.add({
     role: isOnMasters ? withRegistration(role, registrationOf(model.cloud.role, authentication, masters._scheme)) : role,
-    connections: jenkins.connections,
+    connections,
     volumes: [{ name: "jenkins", props: props.dataVolume ?? {}, defaultSize: Size.gibibytes(50) }],
     connectsTo: [masters._nodes, masters.zooKeeper._nodes],
   });
 
-  const readiness = new ReadinessProbe(jenkins, { nodes: jenkins.nodes, role, service: "jenkins" });
+  const readiness = new ReadinessProbe(jenkins, { nodes, role, service: "jenkins" });
   if (_machines.access !== undefined) {
     // A first boot has no health check, and an update skips that of a new registration. No apply may succeed without one.
     void readiness.dependable;
@@ -137,8 +143,12 @@ export function installJenkins(
   return readiness;
 }
 
-export function addJenkinsOutput(jenkins: JenkinsMesos, model: JenkinsModel): ConnectCommands | undefined {
-  const { nodes, loadBalancerDnsName } = jenkins;
+export function addJenkinsOutput(
+  jenkins: Construct,
+  nodes: INamedNodes,
+  model: JenkinsModel,
+  loadBalancerDnsName: string | undefined,
+): ConnectCommands | undefined {
   const more = {
     ...(model.url === model.endpoint ? {} : { url: model.url }),
     ...(loadBalancerDnsName === undefined ? {} : { load_balancer: loadBalancerDnsName }),

@@ -1,7 +1,9 @@
+import { Construct } from "constructs";
 import { checkLater } from "../core/check-later";
 import { warn, warnAll } from "../core/warnings";
 import { IMesosAgentPool } from "../mesos/cluster";
 import { blockedPorts } from "../network/security-groups/blocked-ports";
+import { INodes } from "../nodes/nodes";
 import { warnAboutDiscontinuedRepository } from "../packages/package-repository";
 import { imageTagWarning } from "../settings/image-tags";
 import { javaOptsWarnings } from "../settings/overridden-options";
@@ -24,9 +26,9 @@ import { ResolvedJenkins } from "./jenkins-setup";
 import { gitPortWarnings } from "./jobs/git-ports";
 import { isAtLeast } from "./plugins/jenkins-plugins";
 
-export function warnAboutSettings(jenkins: JenkinsMesos, { model, props }: ResolvedJenkins): void {
+export function warnAboutSettings(jenkins: Construct, nodes: INodes, { model, props }: ResolvedJenkins): void {
   const { masters, javaOpts } = props;
-  warnAll(jenkins, javaOptsWarnings(managedOptions(model, jenkins.nodes._machines.outbound), javaOpts));
+  warnAll(jenkins, javaOptsWarnings(managedOptions(model, nodes._machines.outbound), javaOpts));
 
   if (masters._security.closed !== undefined && model.tls === undefined) {
     warn(jenkins, "jenkins-without-tls", plainHttpWarning(model.version, model.cloud.plugin));

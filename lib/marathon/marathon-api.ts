@@ -2,14 +2,16 @@ import { Construct } from "constructs";
 import satisfies from "semver/functions/satisfies";
 import { checkLater } from "../core/check-later";
 import { Lazy } from "../core/terraform";
+import { endpointsOf } from "../frameworks/framework-model";
 import { secretsFile } from "../frameworks/framework-role";
 import { ImportedFramework } from "../frameworks/imported-framework";
 import { certificateFile } from "../frameworks/java-keystore";
 import { IMesosMasters } from "../mesos/cluster";
+import { INodes } from "../nodes/nodes";
 import { marathonVersion } from "../packages/marathon-packages";
 import { keepsFlag } from "../settings/kept-settings";
 import { lazyJson } from "../workloads/definitions/definition-catalogue";
-import { DeployingService, DeploymentMachine } from "../workloads/deployment-stacks";
+import { DeploymentMachine } from "../workloads/deployment-stacks";
 import { deploymentMachine, deploymentTargetOf, FrameworkFacts, importTarget } from "../workloads/deployment-target";
 import { FrameworkApi, frameworkApi } from "../workloads/framework-api";
 import { MarathonCapabilities } from "./applications/application-model";
@@ -22,7 +24,7 @@ import { poolsWithoutZone } from "./applications/resilient-defaults";
 import { Proxy, Routing } from "./applications/routes/proxies";
 import { HTTP_CREDENTIALS, MarathonModel } from "./marathon-model";
 import { MarathonServiceProps } from "./marathon-props";
-import type { MarathonService, MarathonServiceAttributes } from "./marathon-service";
+import type { MarathonServiceAttributes } from "./marathon-service";
 import { MarathonOptions } from "./options/marathon-options";
 import { numberIn } from "./options/option-rules";
 
@@ -45,12 +47,14 @@ export interface MarathonApi extends FrameworkApi, MarathonCapabilities {
 
 /** Lists a Marathon for the commands. With `access` to its machines, returns its API and the text that imports it. */
 export function describeMarathonApi(
-  service: MarathonService,
+  service: Construct,
+  nodes: INodes,
   { apiPorts, serviceName, frameworkName, kept, packages: { version } }: MarathonModel,
   {
     allowedSecrets,
     authentication,
     httpCredentials,
+    masters,
     options = {},
     resilientApplications,
     spreadOverZones = true,
@@ -58,13 +62,13 @@ export function describeMarathonApi(
   isClosed: boolean,
 ): (MarathonApi & { readonly deploymentTarget: string }) | undefined {
   const client = {
-    endpoints: service.endpoints,
+    endpoints: endpointsOf(nodes.fqdns, apiPorts[0]),
     ...(apiPorts[0].scheme === "http" ? {} : { certificate: certificateFile(serviceName) }),
     ...(httpCredentials === undefined ? {} : { credentials: { file: secretsFile(serviceName), variable: HTTP_CREDENTIALS } }),
   };
-  service.nodes._machines.services.push({
+  nodes._machines.services.push({
     kind: "marathon",
-    masters: service.masters._nodes?._machines.manifestPath,
+    masters: masters._nodes?._machines.manifestPath,
     service: serviceName,
     frameworkName,
     client,
@@ -74,24 +78,24 @@ export function describeMarathonApi(
   const principal = kept.shared.flags.mesos_authentication_principal ?? authentication?.principal;
   const spreads = resilientApplications === true ? spreadOverZones : undefined;
   if (spreads === true) {
-    checkLater(service, () => ({ warnings: [poolsWithoutZone(service.masters._pools.all)] }));
+    checkLater(service, () => ({ warnings: [poolsWithoutZone(masters._pools.all)] }));
   }
-  const countZones = () => String(spreadOverZones ? zoneCount({ version, options, masters: service.masters }) : 0);
+  const countZones = () => String(spreadOverZones ? zoneCount({ version, options, masters }) : 0);
   const resilientZones = resilientApplications === true ? Lazy.stringValue({ produce: countZones }) : undefined;
   const facts = { client, version, options, principal, isClosed, allowedSecrets, resilientZones };
-  const machine = deploymentMachine(service.nodes);
+  const machine = deploymentMachine(nodes);
   if (machine === undefined) {
     return undefined;
   }
 
-  const api = apiOn(service, machine, facts, keepsFlag(kept, "enable_features"));
+  const api = apiOn(service, masters, machine, facts, keepsFlag(kept, "enable_features"));
   return {
     ...api,
     frameworkName,
     checkpoints: options.checkpoint !== false,
     ...(spreads === false && { resilience: { zonesOf: () => 0 } }),
     zoneGuard: new ZoneGuard(service, api, spreads),
-    deploymentTarget: deploymentTargetOf("Marathon", service, machine, facts, SHARED_OPTIONS),
+    deploymentTarget: deploymentTargetOf("Marathon", { nodes, masters }, machine, facts, SHARED_OPTIONS),
   };
 }
 
@@ -115,7 +119,7 @@ export class ImportedMarathon extends ImportedFramework {
     const target = importTarget<MarathonOptions>(this, "Marathon", attributes);
     if (target !== undefined) {
       this._version = marathonVersion(this.node.path, target.facts.version);
-      this._api = apiOn(this, target.machine, { ...target.facts, version: this._version });
+      this._api = apiOn(this, this.masters, target.machine, { ...target.facts, version: this._version });
     }
   }
 }
@@ -131,14 +135,14 @@ function selectsAgents({ constraints = [], resources, role, acceptedResourceRole
 
 /** @param keepsFeatures whether adopted hosts have features that `options` lacks */
 function apiOn(
-  service: DeployingService,
+  service: Construct,
+  masters: IMesosMasters,
   machine: DeploymentMachine,
   facts: FrameworkFacts<MarathonOptions>,
   keepsFeatures = false,
 ): MarathonApi {
   const { client, version, options, principal, isClosed = false } = facts;
-  const { masters } = service;
-  const api: FrameworkApi = frameworkApi(service, machine, client, {
+  const api: FrameworkApi = frameworkApi(service, masters, machine, client, {
     deploy: "api.deploy",
     remove: "api.remove_application",
     removalArgs: (cleanup) => declaredIds(contents.declared, cleanup),

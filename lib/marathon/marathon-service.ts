@@ -168,19 +168,20 @@ export class MarathonService extends Construct implements IMarathonService {
     this.connections = createSecurityGroup(this, this.nodes, model.product, props.securityGroupId);
     deployment.registerAndConnectToCluster(model, this.connections, settings.props.options?.mesosRole);
     deployment.refusePlansThatAbandonZnode(model, { isInMemory: keepsStateInMemory(settings) });
-    openPorts(this, deployment, settings);
+    openPorts(this, deployment, this.connections, settings);
 
     // User data, which also installs Java and libmesos.
-    this.readiness = installMarathon(this, deployment, settings);
-    makeRollingUpdatesWaitForApplications(this, settings);
+    this.readiness = installMarathon(this, deployment, this.connections, settings);
+    makeRollingUpdatesWaitForApplications(this, this.nodes, settings, () => this._api);
 
     // For applications, Traefik, metrics, and operators.
-    const api = describeMarathonApi(this, model, settings.props, deployment.closed !== undefined);
+    const api = describeMarathonApi(this, this.nodes, model, settings.props, deployment.closed !== undefined);
     this._api = api;
     this._version = model.packages.version;
     this._readOnlyApi = settings.readOnlyApi;
-    this._metrics = describeMetrics(this, deployment, settings);
-    this.commands = addOutput(this, this, api?.deploymentTarget);
+    this._metrics = describeMetrics(deployment, this.connections, settings);
+    const address = { nodes: this.nodes, endpoints: this.endpoints, port: this.port };
+    this.commands = addOutput(this, address, api?.deploymentTarget);
 
     warnAboutMarathon(this, settings);
 

@@ -1,3 +1,4 @@
+import { Construct } from "constructs";
 import { ConfigurationError } from "../core/errors";
 import { FrameworkDeployment } from "../frameworks/framework-deployment";
 import { GRAPHITE_PORT, STATSD_PORT } from "../frameworks/framework-model";
@@ -12,10 +13,10 @@ import { MarathonPackages } from "../packages/marathon-packages";
 import { FrameworkMetrics } from "../workloads/framework-api";
 import { FrameworkSecrets } from "../workloads/secrets/framework-secrets";
 import { closeMarathon } from "./closed-marathon";
+import { MarathonApi } from "./marathon-api";
 import { MarathonModel, resolveMarathon } from "./marathon-model";
 import { LogstashProtocol, MarathonServiceProps } from "./marathon-props";
 import { marathonRole } from "./marathon-role";
-import type { MarathonService } from "./marathon-service";
 import { InternalStoreBackend } from "./options/option-enums";
 import { readOnlyApi, ReadOnlyApi } from "./read-only-api";
 import { guardReleases } from "./release-guard";
@@ -31,7 +32,7 @@ export interface ResolvedMarathon {
 
 /** Applies the defaults, and lets the machines read `allowedSecrets`. */
 export function resolveSettings(
-  service: MarathonService,
+  service: Construct,
   deployment: FrameworkDeployment,
   given: MarathonServiceProps,
 ): ResolvedMarathon {
@@ -46,10 +47,10 @@ export function resolveSettings(
   const secrets = FrameworkSecrets.of(service).define({ nodes, masters, allowedSecrets, readyForSecrets, hasPlugin });
   const proxy = readOnlyApi(path, { nodes, model, closed, secrets }, props);
 
-  if (props.options?.ha === false && service.nodes.hostnames.length > 1) {
+  if (props.options?.ha === false && nodes.hostnames.length > 1) {
     throw new ConfigurationError(path, {
       what: "options.ha: false requires a single machine, because every instance would lead and overwrite the state of the others",
-      got: service.nodes.hostnames.length,
+      got: nodes.hostnames.length,
       fix: "remove the option, or set size: 1",
     });
   }
@@ -61,18 +62,22 @@ export function keepsStateInMemory({ props }: ResolvedMarathon): boolean {
 }
 
 /** Connects the instances to each other, to tasks, to operators, and to the servers for metrics and logs. */
-export function openPorts(service: MarathonService, deployment: FrameworkDeployment, { model, props }: ResolvedMarathon): void {
-  const { connections } = service;
+export function openPorts(
+  service: Construct,
+  deployment: FrameworkDeployment,
+  connections: Connections,
+  { model, props }: ResolvedMarathon,
+): void {
   deployment.openApiPorts(model, connections);
 
   const description = "Marathon to tasks, for health checks";
-  service.masters._pools.forEach(service, (ruleScope, pool) =>
+  props.masters._pools.forEach(service, (ruleScope, pool) =>
     pool.taskPorts.forEach((port) =>
       ConnectionRule.between(ruleScope, { from: connections, to: pool.connections, port, description }),
     ),
   );
 
-  allowEgressToServers(service.nodes, connections, props);
+  allowEgressToServers(deployment.nodes, connections, props);
 }
 
 function allowEgressToServers(
@@ -97,30 +102,34 @@ function allowEgressToServers(
 
 /** Gives each machine the service. */
 export function installMarathon(
-  service: MarathonService,
+  service: Construct,
   deployment: FrameworkDeployment,
+  connections: Connections,
   { model, secrets }: ResolvedMarathon,
 ): ReadinessProbe {
   const { path } = service.node;
-  const marathon = model.packages._installOn(path, service.nodes.operatingSystem, model.serviceName);
-  return deployment.install(model, service.connections, (software) =>
-    marathonRole(path, { ...software, marathon, secrets }, model),
-  );
+  const marathon = model.packages._installOn(path, deployment.nodes.operatingSystem, model.serviceName);
+  return deployment.install(model, connections, (software) => marathonRole(path, { ...software, marathon, secrets }, model));
 }
 
 /** Agents update in batches that wait for healthy applications, and voters cause no election during a release. */
-export function makeRollingUpdatesWaitForApplications(service: MarathonService, { model, props }: ResolvedMarathon): void {
-  service.masters._pools.forEach(service, (_, pool) => requireBatches(pool._nodes));
-  guardReleases(service, model, props);
+export function makeRollingUpdatesWaitForApplications(
+  service: Construct,
+  nodes: INodes,
+  { model, props }: ResolvedMarathon,
+  api: () => MarathonApi | undefined,
+): void {
+  props.masters._pools.forEach(service, (_, pool) => requireBatches(pool._nodes));
+  guardReleases(service, nodes, model, props, api);
 }
 
 export function describeMetrics(
-  service: MarathonService,
   deployment: FrameworkDeployment,
+  connections: Connections,
   { model, props }: ResolvedMarathon,
 ): FrameworkMetrics {
   return {
-    ...deployment.metricsAccess(model, service.connections),
+    ...deployment.metricsAccess(model, connections),
     runs: "applications",
     path: "/metrics",
     credentials: props.httpCredentials,

@@ -1,15 +1,18 @@
 import { Construct } from "constructs";
+import { endpointsOf } from "../frameworks/framework-model";
 import { ImportedFramework } from "../frameworks/imported-framework";
 import { certificateFile } from "../frameworks/java-keystore";
+import { IMesosMasters } from "../mesos/cluster";
+import { INodes } from "../nodes/nodes";
 import { checkValue } from "../settings/check-value";
 import { keepsFlag } from "../settings/kept-settings";
-import { DeployingService, DeploymentMachine } from "../workloads/deployment-stacks";
+import { DeploymentMachine } from "../workloads/deployment-stacks";
 import { deploymentMachine, deploymentTargetOf, FrameworkFacts, importTarget } from "../workloads/deployment-target";
 import { FrameworkApi, frameworkApi } from "../workloads/framework-api";
 import { JobDependencies } from "./jobs/dependents";
 import { MetronomeModel, VERSION } from "./metronome-model";
 import { MetronomeServiceProps } from "./metronome-props";
-import type { MetronomeService, MetronomeServiceAttributes } from "./metronome-service";
+import type { MetronomeServiceAttributes } from "./metronome-service";
 import { MetronomeOptions } from "./options/metronome-options";
 
 /** Access to the API of a Metronome, and its version. */
@@ -23,30 +26,31 @@ export interface MetronomeApi extends FrameworkApi {
 
 /** Lists a Metronome for the commands. With `access` to its machines, returns its API and the text that imports it. */
 export function describeMetronomeApi(
-  service: MetronomeService,
-  { tls, serviceName, frameworkName, version, kept }: MetronomeModel,
-  { allowedSecrets, authentication, options = {} }: MetronomeServiceProps,
+  service: Construct,
+  nodes: INodes,
+  { apiPorts, tls, serviceName, frameworkName, version, kept }: MetronomeModel,
+  { allowedSecrets, authentication, masters, options = {} }: MetronomeServiceProps,
 ): (MetronomeApi & { readonly deploymentTarget: string }) | undefined {
   const client = {
-    endpoints: service.endpoints,
+    endpoints: endpointsOf(nodes.fqdns, apiPorts[0]),
     ...(tls === undefined ? {} : { certificate: certificateFile(serviceName) }),
   };
-  service.nodes._machines.services.push({
+  nodes._machines.services.push({
     kind: "metronome",
-    masters: service.masters._nodes?._machines.manifestPath,
+    masters: masters._nodes?._machines.manifestPath,
     service: serviceName,
     frameworkName,
     client,
     version,
   });
   const facts = { client, version, options, principal: authentication?.principal, allowedSecrets };
-  const machine = deploymentMachine(service.nodes);
+  const machine = deploymentMachine(nodes);
   return (
     machine && {
-      ...apiOn(service, machine, facts),
+      ...apiOn(service, masters, machine, facts),
       frameworkName,
       keepsFeatures: keepsFlag(kept, "features_enable") || keepsFlag(kept, "gpu_scheduling_behavior"),
-      deploymentTarget: deploymentTargetOf("Metronome", service, machine, facts, SHARED_OPTIONS),
+      deploymentTarget: deploymentTargetOf("Metronome", { nodes, masters }, machine, facts, SHARED_OPTIONS),
     }
   );
 }
@@ -61,14 +65,23 @@ export class ImportedMetronome extends ImportedFramework {
     super(scope, id, attributes, attributes.port ?? 9000);
     const target = importTarget<MetronomeOptions>(this, "Metronome", attributes);
     checkValue(this.node.path, { version: target?.facts.version }, VERSION);
-    this._api = target && apiOn(this, target.machine, target.facts);
+    this._api = target && apiOn(this, this.masters, target.machine, target.facts);
   }
 }
 
-function apiOn(service: DeployingService, machine: DeploymentMachine, facts: FrameworkFacts<MetronomeOptions>): MetronomeApi {
+function apiOn(
+  service: Construct,
+  masters: IMesosMasters,
+  machine: DeploymentMachine,
+  facts: FrameworkFacts<MetronomeOptions>,
+): MetronomeApi {
   const { client, version, options, principal } = facts;
   // The input of a removal is from the last apply, so only its arguments can have what the stack declares now.
   const removalArgs = (scope: Construct) => JobDependencies.of(scope, api.identity).imported;
-  const api: FrameworkApi = frameworkApi(service, machine, client, { deploy: "api.job", remove: "api.remove_job", removalArgs });
+  const api: FrameworkApi = frameworkApi(service, masters, machine, client, {
+    deploy: "api.job",
+    remove: "api.remove_job",
+    removalArgs,
+  });
   return { ...api, version, options, principal };
 }

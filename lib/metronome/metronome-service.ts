@@ -141,17 +141,18 @@ export class MetronomeService extends Construct implements IMetronomeService {
 
     this.connections = createSecurityGroup(this, this.nodes, model.product, props.securityGroupId);
     deployment.registerAndConnectToCluster(model, this.connections, settings.props.options?.mesosRole);
-    deployment.refusePlansThatAbandonZnode(model, { lossByRemoval: () => lossByRemoval(this, props) });
-    openPorts(this, deployment, settings);
+    deployment.refusePlansThatAbandonZnode(model, { lossByRemoval: () => lossByRemoval(this, this._api, props) });
+    openPorts(deployment, this.connections, settings);
 
     // User data, which also installs Java and libmesos.
-    this.readiness = installMetronome(this, deployment, settings);
+    this.readiness = installMetronome(this, deployment, this.connections, settings);
 
     // For jobs, metrics, and operators.
-    const api = describeMetronomeApi(this, model, settings.props);
+    const api = describeMetronomeApi(this, this.nodes, model, settings.props);
     this._api = api;
     this._metrics = { ...deployment.metricsAccess(model, this.connections), runs: "jobs", path: "/v1/metrics" };
-    this.commands = addOutput(this, this, api?.deploymentTarget);
+    const address = { nodes: this.nodes, endpoints: this.endpoints, port: this.port };
+    this.commands = addOutput(this, address, api?.deploymentTarget);
 
     warnAboutMetronome(this, settings);
 

@@ -1,16 +1,18 @@
+import { Construct } from "constructs";
 import { lastingPath } from "../core/lasting-path";
 import { FrameworkDeployment } from "../frameworks/framework-deployment";
 import { STATSD_PORT } from "../frameworks/framework-model";
 import { allowEgressTo } from "../frameworks/outside-host";
+import { Connections } from "../network/security-groups/connections";
 import { Port } from "../network/security-groups/port";
 import { ReadinessProbe } from "../nodes/updates/readiness-probe";
 import { unpackedArchive } from "../packages/software";
 import { FrameworkSecrets } from "../workloads/secrets/framework-secrets";
 import { closeMetronome } from "./closed-metronome";
+import { MetronomeApi } from "./metronome-api";
 import { MetronomeModel, resolveMetronome } from "./metronome-model";
 import { MetronomeServiceProps } from "./metronome-props";
 import { metronomeRole } from "./metronome-role";
-import type { MetronomeService } from "./metronome-service";
 
 /** What the properties of a Metronome resolve to. */
 export interface ResolvedMetronome {
@@ -20,8 +22,12 @@ export interface ResolvedMetronome {
 }
 
 /** What the removal of a protected Metronome would do. Call it during synthesis, when all jobs exist. */
-export function lossByRemoval(service: MetronomeService, props: MetronomeServiceProps): string | undefined {
-  const hasProtectedJobs = props.protectJobs === true && (service._api?.deployed ?? []).length > 0;
+export function lossByRemoval(
+  service: Construct,
+  api: MetronomeApi | undefined,
+  props: MetronomeServiceProps,
+): string | undefined {
+  const hasProtectedJobs = props.protectJobs === true && (api?.deployed ?? []).length > 0;
   if (props.deletionProtection !== true && !hasProtectedJobs) {
     return undefined;
   }
@@ -30,7 +36,7 @@ export function lossByRemoval(service: MetronomeService, props: MetronomeService
 }
 
 export function resolveSettings(
-  service: MetronomeService,
+  service: Construct,
   { nodes, closed, cluster }: FrameworkDeployment,
   given: MetronomeServiceProps,
 ): ResolvedMetronome {
@@ -39,30 +45,27 @@ export function resolveSettings(
 }
 
 /** Connects the instances to each other, to operators, and to StatsD. */
-export function openPorts(
-  { nodes, connections }: MetronomeService,
-  deployment: FrameworkDeployment,
-  { model, props }: ResolvedMetronome,
-): void {
+export function openPorts(deployment: FrameworkDeployment, connections: Connections, { model, props }: ResolvedMetronome): void {
   deployment.openApiPorts(model, connections);
 
   const { statsd } = props;
   if (statsd !== undefined) {
     const port = Port.udp(statsd.port ?? STATSD_PORT);
-    allowEgressTo(nodes._machines.networkContext, connections, statsd, port, "Metronome to StatsD");
+    allowEgressTo(deployment.nodes._machines.networkContext, connections, statsd, port, "Metronome to StatsD");
   }
 }
 
 /** Gives each machine the service, and lets it read `allowedSecrets`. */
 export function installMetronome(
-  service: MetronomeService,
+  service: Construct,
   deployment: FrameworkDeployment,
+  connections: Connections,
   { model, props }: ResolvedMetronome,
 ): ReadinessProbe {
   const { masters, allowedSecrets, readyForSecrets } = props;
   const hasPlugin = props.options?.pluginConf !== undefined;
   const secrets = FrameworkSecrets.of(service).define({
-    nodes: service.nodes,
+    nodes: deployment.nodes,
     masters,
     allowedSecrets,
     readyForSecrets,
@@ -71,7 +74,7 @@ export function installMetronome(
 
   const { archive, directory } = model;
   const metronome = archive === undefined ? deployment.installer.metronome(directory) : unpackedArchive(archive, directory);
-  return deployment.install(model, service.connections, (software) =>
+  return deployment.install(model, connections, (software) =>
     metronomeRole(service.node.path, { ...software, metronome, secrets }, model),
   );
 }

@@ -143,26 +143,27 @@ export class TraefikDiscovery extends Construct implements ITraefikDiscovery {
     this._model = model;
     this.domain = model.domain;
     this.ports = entryPointPorts(model).map((port) => Port.tcp(port));
-    warnAboutSettings(this, settings, props);
+    warnAboutSettings(this, this.nodes, settings, props);
 
     this.machineConnections = createSecurityGroup(this, this.nodes, "Traefik", props.securityGroupId);
-    const loadBalancer = props.loadBalancer === true ? createPrivateLoadBalancer(this, model) : undefined;
+    const loadBalancer = props.loadBalancer === true ? createPrivateLoadBalancer(this, this.nodes, model) : undefined;
     this.loadBalancerDnsName = loadBalancer?.dnsName;
-    const dnsTargets = targetAddresses(this, props.dnsTargets, settings.hasZone);
+    const dnsTargets = targetAddresses(this, this.nodes, props.dnsTargets, settings.hasZone);
     this.connections = chooseEntrance(this.machineConnections, loadBalancer, dnsTargets);
-    openPorts(this, settings, props, loadBalancer);
-    becomeProxyOfApplications(this, settings, props, this.resolving);
+    openPorts(this, this.machineConnections, { entrance: this.connections, ports: this.ports, loadBalancer }, settings, props);
+    becomeProxyOfApplications(this, this.nodes, this.connections, settings, props, this.resolving);
 
     // Only with `publicHttps`. With its `hostedZoneId`, also DNS records, and by default a certificate.
-    this._publicBalancer = createPublicLoadBalancer(this, model, props);
-    this.publicLoadBalancerDnsName = this._publicBalancer?.dnsName;
+    const publicBalancer = createPublicLoadBalancer(this, this.nodes, this.machineConnections, model, props);
+    this._publicBalancer = publicBalancer;
+    this.publicLoadBalancerDnsName = publicBalancer?.dnsName;
 
     // User data that installs and configures Traefik.
     this.readiness = installTraefik(this, this.nodes, this.machineConnections, this.marathon, settings);
-    protectMachines(this);
+    protectMachines(this, this.nodes, this.domain);
 
     // For operators and clients. In AWS, the private zone exists unless `privateZone` is false.
-    this.commands = addTraefikOutput(this, model);
+    this.commands = addTraefikOutput(this, this.nodes, model, publicBalancer);
     claimDomain(this);
     if (settings.hasZone) {
       createPrivateDnsZone(this, loadBalancer, dnsTargets);

@@ -3,6 +3,7 @@ import { MachineRole } from "../machine/machine-fragment";
 import { IMarathonService } from "../marathon/marathon-service";
 import { ClusterServices } from "../mesos/cluster-services";
 import { vpcBlocks } from "../network/addresses";
+import { ApplicationLoadBalancer } from "../network/load-balancers/application-load-balancer";
 import { checkSameVpc } from "../network/network-context";
 import { Connections } from "../network/security-groups/connections";
 import { resolveNodes } from "../nodes/component-nodes";
@@ -14,7 +15,6 @@ import { MarathonAccess } from "./daemon/marathon-access";
 import { withMetrics } from "./daemon/traefik-metrics";
 import { traefikRole } from "./daemon/traefik-role";
 import { Definitions } from "./labels/label-definitions";
-import type { TraefikDiscovery } from "./traefik-discovery";
 import { resolveTraefik, TraefikModel } from "./traefik-model";
 import { TraefikDiscoveryProps } from "./traefik-props";
 
@@ -91,12 +91,16 @@ function roleWithOptionalMetrics(path: string, nodes: INodes, { model, currentMo
   return { role, enableMetrics };
 }
 
-export function addTraefikOutput(traefik: TraefikDiscovery, { apiPort, publicHttps }: TraefikModel): ConnectCommands | undefined {
-  const { nodes } = traefik;
+export function addTraefikOutput(
+  traefik: Construct,
+  nodes: INodes,
+  { apiPort, publicHttps }: TraefikModel,
+  publicBalancer: ApplicationLoadBalancer | undefined,
+): ConnectCommands | undefined {
   const endpoints = nodes.fqdns.map((fqdn) => `http://${fqdn}:${apiPort}`);
   const more = publicHttps && {
     public_url: `https://${publicHttps.domainName}`,
-    public_load_balancer: traefik.publicLoadBalancerDnsName ?? "",
+    public_load_balancer: publicBalancer?.dnsName ?? "",
   };
   return addOutput(traefik, { nodes, endpoints, port: apiPort, more });
 }

@@ -1,6 +1,8 @@
+import { Construct } from "constructs";
 import { checkLater } from "../core/check-later";
 import { warn } from "../core/warnings";
 import { checkRealZones } from "../nodes/aws/zone-checks";
+import { INodes } from "../nodes/nodes";
 import { flagWarnings } from "./configuration/flag-checks";
 import { warnAboutDefaults } from "./default-warnings";
 import { versionWarning } from "./routes";
@@ -9,15 +11,15 @@ import { TraefikDiscoveryProps } from "./traefik-props";
 import { ResolvedTraefik } from "./traefik-setup";
 
 export function warnAboutSettings(
-  traefik: TraefikDiscovery,
+  traefik: Construct,
+  nodes: INodes,
   { model, definitions }: ResolvedTraefik,
   props: TraefikDiscoveryProps,
 ): void {
-  const { nodes, marathon } = traefik;
   checkLater(traefik, () => ({ warnings: flagWarnings(model, definitions) }));
   warnAboutDefaults(traefik, nodes, model, props);
 
-  const warning = versionWarning(model, marathon._version);
+  const warning = versionWarning(model, props.marathon._version);
   if (warning !== undefined) {
     warn(traefik, "old-traefik", warning);
   }

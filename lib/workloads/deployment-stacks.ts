@@ -11,11 +11,6 @@ import { ManagementHost } from "../remote/management-host";
 import { CleanupProgram, SettingsCleanup } from "../remote/settings-cleanup";
 import { forLaterStacks, orderStacks, preferStackOrder } from "../terraform/stack-order";
 
-/** A framework that deploys definitions. */
-export interface DeployingService extends Construct {
-  readonly masters: IMesosMasters;
-}
-
 /** The machine that runs the steps of a framework. */
 export interface DeploymentMachine {
   readonly host: ManagementHost;
@@ -45,7 +40,8 @@ export class DeploymentStacks {
   private readonly sharedHost: ManagementHost;
 
   public constructor(
-    private readonly service: DeployingService,
+    private readonly service: Construct,
+    private readonly masters: IMesosMasters,
     private readonly machine: DeploymentMachine,
     private readonly removalProgram: CleanupProgram,
   ) {
@@ -76,7 +72,7 @@ export class DeploymentStacks {
   }
 
   private add(scope: Construct, machine: ManagementHost): StackDeployments {
-    const { masters } = this.service;
+    const { masters } = this;
     const host = behindBarrier(scope, machine, masters);
     const added = { host, cleanup: new SettingsCleanup(scope, CLEANUP, host, this.removalProgram) };
     if (scope !== this.service || this.machine.isImported === true) {

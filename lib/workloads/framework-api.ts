@@ -6,13 +6,14 @@ import { ITerraformDependable, TerraformResource } from "../core/terraform";
 import { shellQuote } from "../machine/files/formats";
 import { Secret } from "../machine/secrets/secret";
 import { isUnresolved } from "../machine/unresolved";
+import { IMesosMasters } from "../mesos/cluster";
 import { Connections } from "../network/security-groups/connections";
 import { INodes } from "../nodes/nodes";
 import { ClusterSetting, ClusterSettingProps, SettingValues } from "../remote/cluster-setting";
 import { createAfter, setOwner } from "../terraform/stack-order";
 import { AppFrameworks } from "./app-frameworks";
 import { withoutReferences } from "./definitions/kept-values";
-import { DeployingService, DeploymentMachine, DeploymentStacks } from "./deployment-stacks";
+import { DeploymentMachine, DeploymentStacks } from "./deployment-stacks";
 import { RemovalPolicy } from "./removal-policy";
 
 /** Entry points of the programs that deploy and remove one definition. They get the `ApiEndpoint` with their input. */
@@ -87,12 +88,13 @@ export interface FrameworkApi {
 
 /** Returns the API of a framework that is reached from one of its machines. */
 export function frameworkApi(
-  service: DeployingService,
+  service: Construct,
+  masters: IMesosMasters,
   machine: DeploymentMachine,
   client: ApiEndpoint,
   programs: FrameworkPrograms,
 ): FrameworkApi {
-  const stacks = new DeploymentStacks(service, machine, (scope) => ({
+  const stacks = new DeploymentStacks(service, masters, machine, (scope) => ({
     program: pythonProgram(programs.remove),
     args: programs.removalArgs?.(scope).map(shellQuote),
     readsConsent: programs.removalReadsConsent,

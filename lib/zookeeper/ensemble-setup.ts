@@ -1,9 +1,11 @@
+import { Construct } from "constructs";
 import { ELECTION_PORT, QUORUM_PORT } from "../contracts/voters/members";
 import { stagesIn } from "../contracts/voters/stages";
 import { ConfigurationError } from "../core/errors";
 import { Size } from "../core/size";
 import { MachineRole } from "../machine/machine-fragment";
 import { ConnectionRule } from "../network/security-groups/connection-rule";
+import { Connections } from "../network/security-groups/connections";
 import { Port } from "../network/security-groups/port";
 import { resolveNodes } from "../nodes/component-nodes";
 import { INamedNodes } from "../nodes/nodes";
@@ -13,17 +15,16 @@ import { ReadinessProbe } from "../nodes/updates/readiness-probe";
 import { ZooKeeperPackages } from "../packages/zookeeper-packages";
 import { checkStaysClosed } from "./pass-through";
 import { QuorumAuthentication, resolveQuorumAuthentication } from "./quorum-authentication";
-import type { ZooKeeperEnsemble, ZooKeeperEnsembleProps } from "./zookeeper-ensemble";
+import type { ZooKeeperEnsembleProps } from "./zookeeper-ensemble";
 import { checkSrvrEnabled, resolveZooKeeper, ZooKeeperModel } from "./zookeeper-model";
 import { memberIds, zooKeeperRole } from "./zookeeper-role";
 
-export function createMachines(ensemble: ZooKeeperEnsemble, props: ZooKeeperEnsembleProps): INamedNodes {
+export function createMachines(ensemble: Construct, props: ZooKeeperEnsembleProps): INamedNodes {
   return resolveNodes(ensemble, props, props.network);
 }
 
 /** Applies the defaults, and the current stage of a resize. */
-export function resolveSettings(ensemble: ZooKeeperEnsemble, props: ZooKeeperEnsembleProps): ZooKeeperModel {
-  const { nodes } = ensemble;
+export function resolveSettings(ensemble: Construct, nodes: INamedNodes, props: ZooKeeperEnsembleProps): ZooKeeperModel {
   const { path } = ensemble.node;
   const installed = packagesFor(nodes, props)._installOn(path, nodes.operatingSystem);
   const stage = stagesIn(ensemble)?.groups[nodes.node.path]?.zooKeeper;
@@ -35,8 +36,7 @@ export function packagesFor({ operatingSystem }: INamedNodes, { packages }: ZooK
 }
 
 /** Lets the members reach each other. Clients add their own rules. */
-export function openPorts(ensemble: ZooKeeperEnsemble, model: ZooKeeperModel): void {
-  const { nodes, connections } = ensemble;
+export function openPorts(ensemble: Construct, nodes: INamedNodes, connections: Connections, model: ZooKeeperModel): void {
   ConnectionRule.withinGroup(ensemble, connections, Port.tcp(QUORUM_PORT), "ZooKeeper followers to their leader");
   ConnectionRule.withinGroup(ensemble, connections, Port.tcp(ELECTION_PORT), "ZooKeeper leader election");
 
@@ -54,12 +54,13 @@ interface InstalledEnsemble {
 
 /** Gives each machine the service and its data volume, and refuses plans that could lose the quorum. */
 export function installZooKeeper(
-  ensemble: ZooKeeperEnsemble,
+  ensemble: Construct,
+  nodes: INamedNodes,
+  connections: Connections,
   model: ZooKeeperModel,
   props: ZooKeeperEnsembleProps,
 ): InstalledEnsemble {
-  const { nodes } = ensemble;
-  const { role, authenticateMembers } = closableRole(ensemble, model);
+  const { role, authenticateMembers } = closableRole(ensemble, nodes, model);
   const component = { nodes, role, service: "zookeeper" };
 
   new QuorumGuard(ensemble, {
@@ -73,21 +74,20 @@ export function installZooKeeper(
     role,
     serialUpdates: "members of ZooKeeper",
     leaderLast: true,
-    connections: ensemble.connections,
+    connections,
     volumes: [{ name: "zookeeper", props: props.dataVolume ?? {}, defaultSize: Size.gibibytes(20) }],
   });
   return { readiness: new ReadinessProbe(ensemble, component), authenticateMembers };
 }
 
 /** The masters of a closed cluster are created after their ensemble, and then change its role. */
-function closableRole(ensemble: ZooKeeperEnsemble, model: ZooKeeperModel) {
-  const { nodes } = ensemble;
+function closableRole(ensemble: Construct, nodes: INamedNodes, model: ZooKeeperModel) {
   const { path } = ensemble.node;
   const { isInAws } = nodes._machines;
   const withOld = withOldMembers(ensemble, model);
 
   let { quorumAuthentication } = model;
-  protectQuorumPassword(ensemble, quorumAuthentication);
+  protectQuorumPassword(ensemble, nodes, quorumAuthentication);
   const role: MachineRole = {
     name: path,
     configure: (machine) =>
@@ -98,7 +98,7 @@ function closableRole(ensemble: ZooKeeperEnsemble, model: ZooKeeperModel) {
     checkStaysClosed(path, model);
     if (quorumAuthentication === undefined) {
       quorumAuthentication = resolveQuorumAuthentication(path, model.installed.version, authentication);
-      protectQuorumPassword(ensemble, quorumAuthentication);
+      protectQuorumPassword(ensemble, nodes, quorumAuthentication);
     }
     if (authentication.serverRequireSasl === true && !quorumAuthentication.serverRequireSasl) {
       throw new ConfigurationError(path, {
@@ -113,15 +113,19 @@ function closableRole(ensemble: ZooKeeperEnsemble, model: ZooKeeperModel) {
 }
 
 /** A member with a new password cannot rejoin the others. Until members send the password, it can change. */
-function protectQuorumPassword(ensemble: ZooKeeperEnsemble, authentication: Required<QuorumAuthentication> | undefined): void {
+function protectQuorumPassword(
+  ensemble: Construct,
+  nodes: INamedNodes,
+  authentication: Required<QuorumAuthentication> | undefined,
+): void {
   if (authentication?.learnerRequireSasl === true) {
     const { username, password: secret } = authentication;
-    protectSecret(ensemble, { kind: "quorum password", what: "the quorum password", nodes: ensemble.nodes, secret, username });
+    protectSecret(ensemble, { kind: "quorum password", what: "the quorum password", nodes, secret, username });
   }
 }
 
 /** During a move, the members on the old hosts vote too. */
-function withOldMembers(ensemble: ZooKeeperEnsemble, model: ZooKeeperModel) {
+function withOldMembers(ensemble: Construct, model: ZooKeeperModel) {
   const move = stagesIn(ensemble)?.move;
   const old = move?.voters.includes(ensemble.node.path) === true ? (move.oldMembers ?? []) : [];
   return { ...model, members: [...old, ...model.members], voters: [...old, ...model.voters], hasOldMembers: old.length > 0 };

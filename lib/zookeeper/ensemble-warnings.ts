@@ -1,6 +1,8 @@
+import { Construct } from "constructs";
 import { quorumOf } from "../contracts/voters/members";
 import { checkLater } from "../core/check-later";
 import { warnAll } from "../core/warnings";
+import { INamedNodes } from "../nodes/nodes";
 import { warnAboutDiscontinuedRepository } from "../packages/package-repository";
 import { javaOptsWarnings } from "../settings/overridden-options";
 import { packagesFor } from "./ensemble-setup";
@@ -11,13 +13,13 @@ import { warnAboutFewVoters } from "./quorum";
 import type { ZooKeeperEnsemble, ZooKeeperEnsembleProps } from "./zookeeper-ensemble";
 import { riskySettings, ZooKeeperModel } from "./zookeeper-model";
 
-export function warnAboutSettings(ensemble: ZooKeeperEnsemble, model: ZooKeeperModel): void {
-  const { operatingSystem } = ensemble.nodes;
+export function warnAboutSettings(ensemble: Construct, nodes: INamedNodes, model: ZooKeeperModel): void {
+  const { operatingSystem } = nodes;
   warnAll(ensemble, riskySettings(model));
   warnAll(ensemble, javaOptsWarnings(managedOptions(operatingSystem._isAdopted), model.javaOpts));
 
   checkLater(ensemble, () => ({ warnings: [missingExporter(operatingSystem, model)] }));
-  if (ensemble.network !== undefined) {
+  if (nodes._machines.network !== undefined) {
     checkLater(ensemble, () => ({ warnings: [idleElectionWarning(operatingSystem, model)] }));
   }
 }

@@ -254,17 +254,17 @@ export class ZooKeeperEnsemble extends Construct implements IZooKeeperEnsemble {
     this.nodes = createMachines(this, props);
     this.network = this.nodes._machines.network;
 
-    const model = resolveSettings(this, props);
+    const model = resolveSettings(this, this.nodes, props);
     this.connectString = model.connectString;
     this.clientPort = model.clientPort;
     this.ids = model.members.map(({ myId }) => myId);
-    warnAboutSettings(this, model);
+    warnAboutSettings(this, this.nodes, model);
 
     this.connections = createSecurityGroup(this, this.nodes, "ZooKeeper ensemble", props.securityGroupId);
-    openPorts(this, model);
+    openPorts(this, this.nodes, this.connections, model);
 
     // User data, a data volume for each member, and a guard for the quorum.
-    const { readiness, authenticateMembers } = installZooKeeper(this, model, props);
+    const { readiness, authenticateMembers } = installZooKeeper(this, this.nodes, this.connections, model, props);
     this.readiness = readiness;
 
     // For masters, metrics, and moves.

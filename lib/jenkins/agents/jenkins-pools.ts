@@ -2,21 +2,25 @@ import { Construct } from "constructs";
 import { isDedicated } from "../../mesos/agents/offers/pool-selector";
 import { IMesosAgentPool } from "../../mesos/cluster";
 import { ConnectionRule } from "../../network/security-groups/connection-rule";
+import { Connections } from "../../network/security-groups/connections";
 import { Port } from "../../network/security-groups/port";
 import { INodes } from "../../nodes/nodes";
 import { javaForJenkins } from "../controller/java-for-jenkins";
-import type { JenkinsMesos } from "../jenkins-mesos";
 import { JenkinsModel } from "../jenkins-model";
 import { ResolvedJenkins } from "../jenkins-setup";
 import { agentMachineRole } from "./agent-machine-role";
 
 /** Prepares `pools`, or all pools of the cluster that are not dedicated. Returns their list, which is complete at the end of the synthesis. */
-export function preparePoolsForBuilds(jenkins: JenkinsMesos, settings: ResolvedJenkins): readonly IMesosAgentPool[] {
+export function preparePoolsForBuilds(
+  jenkins: Construct,
+  connections: Connections,
+  settings: ResolvedJenkins,
+): readonly IMesosAgentPool[] {
   const { model, props } = settings;
   const pools: IMesosAgentPool[] = [];
   const prepare = (scope: Construct, pool: IMesosAgentPool) => {
     pools.push(pool);
-    connectPool(scope, pool, jenkins, model);
+    connectPool(scope, pool, connections, model);
     if (pool._nodes !== undefined) {
       installAgentSoftware(jenkins.node.path, pool._nodes, settings);
     }
@@ -34,9 +38,9 @@ export function preparePoolsForBuilds(jenkins: JenkinsMesos, settings: ResolvedJ
   return pools;
 }
 
-function connectPool(scope: Construct, pool: IMesosAgentPool, jenkins: JenkinsMesos, model: JenkinsModel): void {
+function connectPool(scope: Construct, pool: IMesosAgentPool, connections: Connections, model: JenkinsModel): void {
   const allow = (port: number, description: string) =>
-    ConnectionRule.between(scope, { from: pool.connections, to: jenkins.connections, port: Port.tcp(port), description });
+    ConnectionRule.between(scope, { from: pool.connections, to: connections, port: Port.tcp(port), description });
   allow(model.httpPort, "Jenkins agents fetch their program");
   allow(model.slaveAgentPort, "Jenkins agents to Jenkins");
 }

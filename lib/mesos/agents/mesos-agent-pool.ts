@@ -12,12 +12,13 @@ import { warnAboutKeptUrls } from "../cluster-checks";
 import { daemonTls } from "../daemon/daemon-health";
 import { AgentAttribute } from "../resources/agent-attributes";
 import { createMachines } from "./agent-nodes";
+import { protectAgentDisks } from "./disks/agent-assets";
 import { ImportedAgentPool, MesosAgentPoolAttributes } from "./imported-agent-pool";
 import { MesosAgentPoolProps } from "./mesos-agent-pool-props";
 import { AgentOffer } from "./offers/agent-offer";
 import { describePool, PoolFacts } from "./offers/pool-facts";
 import { readProperties, resolveSettings, withMachineSettings } from "./pool-settings";
-import { installAgents, openPorts } from "./pool-setup";
+import { addLifecycleService, addMountDisks, installAgents, openPorts } from "./pool-setup";
 import { checkAndWarnAboutPool } from "./pool-warnings";
 
 /**
@@ -90,9 +91,9 @@ export class MesosAgentPool extends Construct implements IMesosAgentPool {
     // Unless `nodes` is set: instances, their A and PTR records, an IAM role, and a bucket if the user data is too large.
     // With `scaling`, an Auto Scaling group takes the place of the instances and their records.
     this.nodes = createMachines(this, props);
-    props = withMachineSettings(this, props);
+    props = withMachineSettings(this, this.nodes, props);
 
-    const settings = resolveSettings(this, props);
+    const settings = resolveSettings(this, this.nodes, props);
     const { model } = settings;
     this.port = model.port;
     this.taskPorts = model.taskPorts.map(({ begin, end }) => Port.tcpRange(begin, end));
@@ -106,14 +107,17 @@ export class MesosAgentPool extends Construct implements IMesosAgentPool {
 
     // Marathon and Traefik add the rules for the ports of tasks.
     this.connections = createSecurityGroup(this, this.nodes, "Mesos agents", props.securityGroupId);
-    openPorts(this, props);
+    openPorts(this, this.connections, model, props);
 
     // User data, Docker if it is set, and the work volumes of a fixed pool without instance store.
     // With `access`, also the steps that drain agents.
-    const { whyReplacementsCannotWait } = installAgents(this, settings, props);
+    const { whyReplacementsCannotWait } = installAgents(this, this.nodes, this.connections, settings, props);
+    protectAgentDisks(this, this.nodes, this.masters);
+    addLifecycleService(this, this.nodes, model, props);
+    addMountDisks(this, this.nodes, props);
 
     // For frameworks and their workloads.
-    this._facts = describePool(this, settings, props, whyReplacementsCannotWait);
+    this._facts = describePool(this, this.nodes, settings, props, whyReplacementsCannotWait);
 
     checkAndWarnAboutPool(this, settings, props);
 

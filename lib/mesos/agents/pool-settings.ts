@@ -3,6 +3,7 @@ import { addOrigin } from "../../core/file-origins";
 import { Warning } from "../../core/warning-ids";
 import { checkSameVpc } from "../../network/network-context";
 import { Permission } from "../../nodes/aws/permissions";
+import { INodes } from "../../nodes/nodes";
 import { checkProperties } from "../../properties/check-properties";
 import { resolveKept } from "../../settings/kept-settings";
 import { checkAgentMachines } from "../closed/closed-machines";
@@ -21,7 +22,6 @@ import { ecrAccess } from "./images/ecr-access";
 import { inheritPackages } from "./inherited-packages";
 import { LateChanges, LateSettings } from "./late-settings";
 import { MesosAgentModel, resolveAgents } from "./mesos-agent-model";
-import type { MesosAgentPool } from "./mesos-agent-pool";
 import { MesosAgentPoolProps } from "./mesos-agent-pool-props";
 import { zoneSettings } from "./offers/agent-zones";
 import { dedicatedSettings } from "./offers/pool-selector";
@@ -47,16 +47,16 @@ export function readProperties(pool: Construct, given: MesosAgentPoolProps): Mes
 }
 
 /** Adds the settings that follow from the zones and the local disks of the machines. */
-export function withMachineSettings({ node, nodes }: MesosAgentPool, props: MesosAgentPoolProps): MesosAgentPoolProps {
+export function withMachineSettings({ node }: Construct, nodes: INodes, props: MesosAgentPoolProps): MesosAgentPoolProps {
   const withZones = { ...props, ...zoneSettings(node.path, nodes, props) };
   return { ...withZones, ...instanceStoreSettings(node.path, nodes, withZones) };
 }
 
 /** Applies the defaults, and what the agents inherit from their masters. */
-export function resolveSettings(pool: MesosAgentPool, props: MesosAgentPoolProps): PoolSettings {
-  const { masters, nodes } = pool;
+export function resolveSettings(pool: Construct, nodes: INodes, props: MesosAgentPoolProps): PoolSettings {
+  const { masters } = props;
   const { path } = pool.node;
-  checkMachinesFitCluster(pool, props);
+  checkMachinesFitCluster(pool, nodes, props);
 
   const guardedPorts = [
     { port: masters.zooKeeper.clientPort, addresses: masters.zooKeeper._nodes?.addresses },
@@ -101,11 +101,11 @@ export function resolveSettings(pool: MesosAgentPool, props: MesosAgentPoolProps
   };
 }
 
-function checkMachinesFitCluster(pool: MesosAgentPool, { masters, cniNetworks }: MesosAgentPoolProps): void {
+function checkMachinesFitCluster(pool: Construct, nodes: INodes, { masters, cniNetworks }: MesosAgentPoolProps): void {
   const { path } = pool.node;
-  const { network, cidrBlocks } = pool.nodes._machines.networkContext;
+  const { network, cidrBlocks } = nodes._machines.networkContext;
   checkSameVpc(path, "agents", network, "masters", masters.network);
   checkSameVpc(path, "agents", network, "ensemble", masters.zooKeeper.network);
   checkClusterSubnets(path, cniNetworks, cidrBlocks);
-  checkAgentMachines(pool, pool.nodes, masters._security.closed);
+  checkAgentMachines(pool, nodes, masters._security.closed);
 }

@@ -1,40 +1,42 @@
+import { Construct } from "constructs";
 import { ConnectionRule } from "../../network/security-groups/connection-rule";
 import { Connections } from "../../network/security-groups/connections";
 import { Port } from "../../network/security-groups/port";
 import { MachineContent } from "../../nodes/content/machine-content";
+import { INodes } from "../../nodes/nodes";
 import { drainDuringRollout, graceSeconds } from "../operator-api/agent-draining";
 import { watchLeavingAgents } from "../operator-api/leaving-agents";
 import { openMetadataToContainers } from "../security/container-metadata";
 import { WORK_VOLUME } from "./agent-hardware";
 import { agentLifecycleRole } from "./agent-lifecycle";
-import { protectAgentDisks } from "./disks/agent-assets";
 import { addInstanceStore } from "./disks/instance-store";
 import { MesosAgentModel } from "./mesos-agent-model";
-import type { MesosAgentPool } from "./mesos-agent-pool";
 import { MesosAgentPoolProps } from "./mesos-agent-pool-props";
 import { PoolFacts } from "./offers/pool-facts";
 import { PoolSettings } from "./pool-settings";
 
 /** Connects the agents to the masters, to ZooKeeper, and to operators. Frameworks add the rules for tasks. */
-export function openPorts(pool: MesosAgentPool, props: MesosAgentPoolProps): void {
-  const { masters, connections } = pool;
+export function openPorts(pool: Construct, connections: Connections, model: MesosAgentModel, props: MesosAgentPoolProps): void {
+  const { masters } = props;
   const { zooKeeper } = masters;
 
   const allow = (from: Connections, to: Connections, port: number, description: string) =>
     ConnectionRule.between(pool, { from, to, port: Port.tcp(port), description });
   allow(connections, masters.connections, masters.port, "Mesos agents to masters");
-  allow(masters.connections, connections, pool.port, "Mesos masters to agents");
+  allow(masters.connections, connections, model.port, "Mesos masters to agents");
   allow(connections, zooKeeper.connections, zooKeeper.clientPort, "Mesos agents to ZooKeeper");
-  props.operatorCidrs?.forEach((cidr) => connections.allowFromCidr(cidr, Port.tcp(pool.port), "operators to the Mesos agents"));
+  props.operatorCidrs?.forEach((cidr) => connections.allowFromCidr(cidr, Port.tcp(model.port), "operators to the Mesos agents"));
 }
 
 /** Gives each machine the service and its disks, and drains agents before they restart or leave. */
 export function installAgents(
-  pool: MesosAgentPool,
+  pool: Construct,
+  nodes: INodes,
+  connections: Connections,
   { model, late, permissions }: PoolSettings,
   props: MesosAgentPoolProps,
 ): Pick<PoolFacts, "whyReplacementsCannotWait"> {
-  const { masters, nodes, connections } = pool;
+  const { masters } = props;
   const drained = { masters, nodes, model, maxGracePeriod: props.maxGracePeriod };
   const hasWorkVolume = nodes._machines.scaling === undefined && !model.offer.hasInstanceStore;
   const roleName = model.packages.agentServiceName;
@@ -52,17 +54,18 @@ export function installAgents(
   }
   openMetadataToContainers(nodes, props);
 
-  const whyReplacementsCannotWait = watchLeavingAgents(pool, drained);
-  protectAgentDisks(pool, nodes, masters);
-
-  addLifecycleService(pool, model, props);
-  addMountDisks(pool, props);
-  return { whyReplacementsCannotWait };
+  return { whyReplacementsCannotWait: watchLeavingAgents(pool, drained) };
 }
 
-function addLifecycleService(pool: MesosAgentPool, model: MesosAgentModel, { maxGracePeriod }: MesosAgentPoolProps): void {
+/** Only for an autoscaling pool. */
+export function addLifecycleService(
+  pool: Construct,
+  nodes: INodes,
+  model: MesosAgentModel,
+  { maxGracePeriod }: MesosAgentPoolProps,
+): void {
   const { path } = pool.node;
-  const { operatingSystem: os, _machines: machines } = pool.nodes;
+  const { operatingSystem: os, _machines: machines } = nodes;
   if (machines.scaling === undefined) {
     return;
   }
@@ -73,13 +76,13 @@ function addLifecycleService(pool: MesosAgentPool, model: MesosAgentModel, { max
   machines.startAfter(ConnectionRule.resourcesIn(pool));
 }
 
-function addMountDisks(pool: MesosAgentPool, { mountDisks = [] }: MesosAgentPoolProps): void {
+export function addMountDisks(pool: Construct, nodes: INodes, { mountDisks = [] }: MesosAgentPoolProps): void {
   if (mountDisks.length === 0) {
     return;
   }
 
-  const { aws } = pool.nodes._machines;
+  const { aws } = nodes._machines;
   const volumes = mountDisks.map(({ role: _, ...volume }) => volume);
   volumes.forEach(({ deviceName }) => aws?.volumes.ofAgents.add(deviceName.slice("/dev/".length)));
-  new MachineContent(pool, "MountDisks", { nodes: pool.nodes, before: [pool], volumes });
+  new MachineContent(pool, "MountDisks", { nodes, before: [pool], volumes });
 }

@@ -1,3 +1,4 @@
+import { Construct } from "constructs";
 import { FirstAuthorityLocal } from "../../contracts/secrets/authority";
 import { checkLater } from "../../core/check-later";
 import { COMMAND } from "../../core/command";
@@ -12,15 +13,19 @@ import { OperatingSystem } from "../../machine/operating-system";
 import { SECRETS_UNIT } from "../../machine/secrets/secret-files";
 import { sandbox } from "../../machine/services/sandbox";
 import { INodes } from "../../nodes/nodes";
-import { IMesosMasters } from "../cluster";
+import { IZooKeeperEnsemble } from "../../zookeeper/zookeeper-ensemble";
 import { ClosedCluster } from "./closed-cluster";
 import { hideRoleFromServices, keepApartFromAgents } from "./closed-machines";
 import { ClosingStep } from "./cluster-security";
 import { warnAboutSharedParameters } from "./shared-parameters";
 
 /** Closes what the flags of masters do not cover: their machines, their ensemble, and their znodes. */
-export function secureEnsembleAndMachines(masters: IMesosMasters, nodes: INodes, closed: ClosedCluster): void {
-  const { zooKeeper } = masters;
+export function secureEnsembleAndMachines(
+  masters: Construct,
+  nodes: INodes,
+  zooKeeper: IZooKeeperEnsemble,
+  closed: ClosedCluster,
+): void {
   const machines = new Set([nodes, zooKeeper._nodes ?? nodes]);
   machines.forEach((each) => keepApartFromAgents(masters, each, closed));
 

@@ -5,6 +5,7 @@ import { checkLater } from "../../core/check-later";
 import { Size } from "../../core/size";
 import { checkSameVpc } from "../../network/network-context";
 import { ConnectionRule } from "../../network/security-groups/connection-rule";
+import { Connections } from "../../network/security-groups/connections";
 import { Port } from "../../network/security-groups/port";
 import { resolveNodes } from "../../nodes/component-nodes";
 import { INamedNodes } from "../../nodes/nodes";
@@ -13,6 +14,8 @@ import { ReadinessProbe } from "../../nodes/updates/readiness-probe";
 import { sticky } from "../../remote/management-host";
 import { SettingsCleanup } from "../../remote/settings-cleanup";
 import { resolveKept } from "../../settings/kept-settings";
+import { IZooKeeperEnsemble } from "../../zookeeper/zookeeper-ensemble";
+import { IMesosMasters, MasterEndpoint } from "../cluster";
 import { mastersErrors, registerZkPath } from "../cluster-checks";
 import { chooseWorkDir } from "../daemon/work-dir";
 import { AgentRemoval } from "../operator-api/agent-removal";
@@ -22,8 +25,8 @@ import { protectZnode } from "../znode-assets";
 import { MastersFacts } from "./masters-facts";
 import { MASTER_SERVICE, MesosMasterModel, resolveMasters } from "./mesos-master-model";
 import { mesosMasterRole } from "./mesos-master-role";
-import type { MesosMasters } from "./mesos-masters";
 import { MesosMastersProps } from "./mesos-masters-props";
+import { TaskLogGroups } from "./task-log-groups";
 
 export function createMachines(masters: Construct, props: MesosMastersProps): INamedNodes {
   const nodes = resolveNodes(masters, props, props.network ?? props.zooKeeper.network);
@@ -33,10 +36,10 @@ export function createMachines(masters: Construct, props: MesosMastersProps): IN
 
 /** Applies the defaults, and the current stage of a resize. */
 export function resolveSettings(
-  masters: MesosMasters,
+  masters: Construct,
+  nodes: INamedNodes,
   props: MesosMastersProps,
 ): { model: MesosMasterModel; security: SecurityModel } {
-  const { nodes } = masters;
   const { path } = masters.node;
   const security = resolveSecurity(path, props, nodes._machines.kmsKeyArn);
   const quorum = stagesIn(masters)?.groups[nodes.node.path]?.quorum ?? props.quorum;
@@ -71,15 +74,18 @@ function withAuthorization(security: SecurityModel, model: MesosMasterModel, pro
 }
 
 /** Refuses a second service at the same path in ZooKeeper, and plans that would abandon the state there. */
-export function refusePlansThatAbandonZnode(masters: MesosMasters, { zkUrl, zkPath }: MesosMasterModel): void {
-  const { nodes, zooKeeper } = masters;
+export function refusePlansThatAbandonZnode(
+  masters: Construct,
+  nodes: INamedNodes,
+  zooKeeper: IZooKeeperEnsemble,
+  { zkUrl, zkPath }: MesosMasterModel,
+): void {
   registerZkPath(masters, zooKeeper, zkUrl, zkPath);
   protectZnode(masters, { product: "Mesos", nodes, zooKeeper, zkPath });
 }
 
 /** Connects the masters to each other, to ZooKeeper, and to operators. Agents and frameworks add their own rules. */
-export function openPorts(masters: MesosMasters, model: MesosMasterModel, props: MesosMastersProps): void {
-  const { connections } = masters;
+export function openPorts(masters: Construct, connections: Connections, model: MesosMasterModel, props: MesosMastersProps): void {
   const port = Port.tcp(model.port);
 
   ConnectionRule.withinGroup(masters, connections, port, "Mesos masters among themselves");
@@ -93,8 +99,14 @@ export function openPorts(masters: MesosMasters, model: MesosMasterModel, props:
 }
 
 /** Gives each machine the service and its data volume, and refuses plans that could lose the quorum. */
-export function installMasters(masters: MesosMasters, model: MesosMasterModel, props: MesosMastersProps): ReadinessProbe {
-  const { nodes } = masters;
+export function installMasters(
+  masters: Construct,
+  nodes: INamedNodes,
+  connections: Connections,
+  taskLogs: TaskLogGroups | undefined,
+  model: MesosMasterModel,
+  props: MesosMastersProps,
+): ReadinessProbe {
   const role = mesosMasterRole(masters.node.path, nodes.operatingSystem, model);
   const component = { nodes, role, service: MASTER_SERVICE };
 
@@ -104,35 +116,44 @@ export function installMasters(masters: MesosMasters, model: MesosMasterModel, p
     role,
     serialUpdates: "Mesos masters",
     leaderLast: true,
-    connections: masters.connections,
+    connections,
     volumes: [{ name: "mesos-master", props: props.workDirVolume ?? {}, defaultSize: Size.gibibytes(10) }],
     connectsTo: [props.zooKeeper._nodes],
   });
   nodes._machines.services.push({
     kind: "masters",
     zooKeeper: props.zooKeeper._nodes?._machines.manifestPath,
-    logGroupPrefix: masters._taskLogs?.prefix,
+    logGroupPrefix: taskLogs?.prefix,
   });
 
-  followCredentialsAndAcls(masters);
   return new ReadinessProbe(masters, component);
 }
 
-/** Later frameworks add to both. */
-function followCredentialsAndAcls(masters: MesosMasters): void {
-  const { nodes, _security: security } = masters;
+/** Later frameworks add to both. Only the synthesis calls `api`. */
+export function followCredentialsAndAcls(
+  masters: Construct,
+  nodes: INamedNodes,
+  security: SecurityModel,
+  api: () => MasterEndpoint,
+): void {
   security.authentication.onCredentialAdded(() => nodes._machines.refresh());
   security.frameworkRoles.onAclAdded(() => nodes._machines.refresh());
 
   checkLater(masters, () => {
-    const needsOperator = nodes._machines.access !== undefined && masters._api.requiresLogin;
+    const needsOperator = nodes._machines.access !== undefined && api().requiresLogin;
     return { errors: mastersErrors(security, needsOperator) };
   });
 }
 
-/** Adds the steps that reset settings and drain agents when they leave the stack. They need `access`. */
-export function addStepsForRemovedAgentsAndSettings(masters: MesosMasters): Pick<MastersFacts, "settings" | "agentRemoval"> {
-  const { nodes } = masters;
+/**
+ * Adds the steps that reset settings and drain agents when they leave the stack. They need `access`.
+ *
+ * @param masters unfinished; the steps read its members only during synthesis
+ */
+export function addStepsForRemovedAgentsAndSettings(
+  masters: IMesosMasters,
+  nodes: INamedNodes,
+): Pick<MastersFacts, "settings" | "agentRemoval"> {
   const host = nodes._machines.managementHost;
   if (host === undefined) {
     return {};

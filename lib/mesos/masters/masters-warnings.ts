@@ -1,8 +1,10 @@
+import { Construct } from "constructs";
 import { checkLater } from "../../core/check-later";
 import { Annotations } from "../../core/terraform";
 import { warnAll } from "../../core/warnings";
 import { idleWarning } from "../../machine/services/keep-alive";
 import { warnAboutZonesOfOtherClusters } from "../../network/dns/zone-owners";
+import { INamedNodes } from "../../nodes/nodes";
 import { warnAboutDiscontinuedRepository } from "../../packages/package-repository";
 import { warnAboutFewVoters } from "../../zookeeper/quorum";
 import { warnAboutKeptUrls } from "../cluster-checks";
@@ -11,11 +13,16 @@ import { MesosMasterModel } from "./mesos-master-model";
 import type { MesosMasters } from "./mesos-masters";
 import { MesosMastersProps } from "./mesos-masters-props";
 
-export function warnAboutSettings(masters: MesosMasters, model: MesosMasterModel, props: MesosMastersProps): void {
-  if (masters.network !== undefined && masters.nodes.hostnames.length > 1) {
+export function warnAboutSettings(
+  masters: Construct,
+  nodes: INamedNodes,
+  model: MesosMasterModel,
+  props: MesosMastersProps,
+): void {
+  if (nodes._machines.network !== undefined && nodes.hostnames.length > 1) {
     const effect = "the leading master can fail over after 5 days without a new agent";
     checkLater(masters, () => ({
-      warnings: [idleWarning(masters.nodes.operatingSystem, effect, "use a newer operatingSystem")],
+      warnings: [idleWarning(nodes.operatingSystem, effect, "use a newer operatingSystem")],
     }));
   }
 

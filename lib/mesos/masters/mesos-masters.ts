@@ -19,6 +19,7 @@ import { describeMasters, MastersFacts } from "./masters-facts";
 import {
   addStepsForRemovedAgentsAndSettings,
   createMachines,
+  followCredentialsAndAcls,
   installMasters,
   openPorts,
   refusePlansThatAbandonZnode,
@@ -102,33 +103,35 @@ export class MesosMasters extends Construct implements IMesosMasters {
     this.nodes = createMachines(this, props);
     this.network = this.nodes._machines.network;
 
-    const { model, security } = resolveSettings(this, props);
+    const { model, security } = resolveSettings(this, this.nodes, props);
     this.zkUrl = model.zkUrl;
     this.port = model.port;
     this.quorum = model.quorum;
     this._security = security;
     this._scheme = model.tls === undefined ? "http" : "https";
-    refusePlansThatAbandonZnode(this, model);
+    refusePlansThatAbandonZnode(this, this.nodes, this.zooKeeper, model);
     refusePlansThatSwapSecrets(this, this.nodes, security);
-    warnAboutSettings(this, model, props);
+    warnAboutSettings(this, this.nodes, model, props);
 
     this.connections = createSecurityGroup(this, this.nodes, "Mesos masters", props.securityGroupId);
-    openPorts(this, model, props);
+    openPorts(this, this.connections, model, props);
 
     // A permission for each pool, and a log group for each application or job, when these are created.
-    this._taskLogs = props.taskLogs && new TaskLogGroups(this, props.taskLogs, props.cluster);
+    const taskLogs = props.taskLogs && new TaskLogGroups(this, props.taskLogs, props.cluster);
+    this._taskLogs = taskLogs;
 
     // User data, a data volume for each master, and a guard for the quorum. Steps on the machines exist only with `access`.
-    const readiness = installMasters(this, model, props);
-    const removalSteps = addStepsForRemovedAgentsAndSettings(this);
+    const readiness = installMasters(this, this.nodes, this.connections, taskLogs, model, props);
+    followCredentialsAndAcls(this, this.nodes, security, () => this._api);
+    const removalSteps = addStepsForRemovedAgentsAndSettings(this, this.nodes);
     if (security.closed !== undefined) {
-      secureEnsembleAndMachines(this, this.nodes, security.closed);
+      secureEnsembleAndMachines(this, this.nodes, this.zooKeeper, security.closed);
     }
 
     // For agents, frameworks, and operators.
     this._facts = describeMasters(model, props, { readiness, ...removalSteps });
     this._api = mastersApi(model, security, props.flags);
-    this.commands = addOutput(this, this);
+    this.commands = addOutput(this, { nodes: this.nodes, endpoints: this.endpoints, port: this.port });
 
     warnAboutMasters(this, model);
   }

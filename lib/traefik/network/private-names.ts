@@ -1,3 +1,4 @@
+import { Construct } from "constructs";
 import { stagesIn } from "../../contracts/voters/stages";
 import { DataAwsNetworkInterfaces, DataAwsRoute53Records } from "../../core/aws";
 import { ConfigurationError } from "../../core/errors";
@@ -6,6 +7,7 @@ import { ref, TerraformStack, Token } from "../../core/terraform";
 import { IClusterNetwork } from "../../network/cluster-network";
 import { WildcardDnsZone } from "../../network/dns/wildcard-zone";
 import { interfacesOf } from "../../nodes/aws/spread";
+import { INodes } from "../../nodes/nodes";
 import { describeMachines } from "../../nodes/volumes/volume-assets";
 import { deployFirst, refuseInterruption } from "../../record/interruption";
 import { StackRecord } from "../../record/stack-record";
@@ -21,7 +23,8 @@ const NO_ADDRESS = "0.0.0.0";
 
 /** The addresses of `dnsTargets`, if it is set. */
 export function targetAddresses(
-  { node, nodes }: TraefikDiscovery,
+  { node }: Construct,
+  nodes: INodes,
   dnsTargets: readonly string[] | undefined,
   hasZone: boolean,
 ): string[] | undefined {
@@ -45,8 +48,8 @@ export function targetAddresses(
 }
 
 /** Keeps a plan from exchanging all machines at once. Terraform would terminate the old ones before the new ones have booted. */
-export function protectMachines(traefik: TraefikDiscovery): void {
-  const { aws, pool, nodes } = traefik.nodes._machines;
+export function protectMachines(traefik: Construct, { _machines }: INodes, domain: string): void {
+  const { aws, pool, nodes } = _machines;
   const parts = (aws?.machines ?? []).map(({ networkInterface }) => ({ resource: networkInterface }));
   if (parts.length === 0) {
     return;
@@ -57,7 +60,7 @@ export function protectMachines(traefik: TraefikDiscovery): void {
       kind: "machines of Traefik",
       owner: traefik,
       place: nodes,
-      hint: traefik.domain,
+      hint: domain,
       loss: `stop all machines of Traefik ${lastingPath(traefik)} at once; keep one, or first deploy a second Traefik for its clients`,
       parts,
       value: pool?.prefix,

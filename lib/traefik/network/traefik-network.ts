@@ -12,6 +12,7 @@ import { Connections } from "../../network/security-groups/connections";
 import { Port } from "../../network/security-groups/port";
 import { registerHostname } from "../../network/unique-names";
 import { MachineSet } from "../../nodes/machine-set";
+import { INodes } from "../../nodes/nodes";
 import { addDependency } from "../../terraform/dependencies";
 import { traefikProxy } from "../routes";
 import type { TraefikDiscovery } from "../traefik-discovery";
@@ -23,11 +24,11 @@ import { protectTargets } from "./private-names";
 import { PublicEntrance } from "./public-entrance";
 import { TcpClients } from "./tcp-clients";
 
-export function createPrivateLoadBalancer(traefik: TraefikDiscovery, model: TraefikModel): NetworkLoadBalancer {
-  const { aws } = traefik.nodes._machines;
+export function createPrivateLoadBalancer(traefik: Construct, nodes: INodes, model: TraefikModel): NetworkLoadBalancer {
+  const { aws } = nodes._machines;
   const ports = [...entryPointPorts(model), ...model.tcpPorts];
   const loadBalancer = new NetworkLoadBalancer(traefik, "LoadBalancer", {
-    network: requireNetwork(traefik, "loadBalancer"),
+    network: requireNetwork(traefik, nodes, "loadBalancer"),
     name: lastingId(traefik),
     ports,
     healthCheck: { port: model.apiPort, path: healthPath(model) },
@@ -50,15 +51,23 @@ export function chooseEntrance(machines: Connections, loadBalancer?: NetworkLoad
   return machines;
 }
 
+/** How clients reach Traefik. */
+interface ClientPath {
+  /** The security group that gets the clients' rules. */
+  readonly entrance: Connections;
+  readonly ports: readonly Port[];
+  readonly loadBalancer: NetworkLoadBalancer | undefined;
+}
+
 /** Connects Traefik to Marathon, to tasks, to its load balancer, to `clientCidrs`, and to operators. */
 export function openPorts(
-  traefik: TraefikDiscovery,
+  traefik: Construct,
+  machines: Connections,
+  { entrance, ports, loadBalancer }: ClientPath,
   { model, access }: ResolvedTraefik,
-  { clientCidrs, operatorCidrs }: TraefikDiscoveryProps,
-  loadBalancer: NetworkLoadBalancer | undefined,
+  { marathon, clientCidrs, operatorCidrs }: TraefikDiscoveryProps,
 ): void {
   const apiPort = Port.tcp(model.apiPort);
-  const { machineConnections: machines, connections: entrance, marathon } = traefik;
 
   access.connect(machines);
   marathon.masters._pools.forEach(traefik, (ruleScope, pool) =>
@@ -68,7 +77,7 @@ export function openPorts(
   );
 
   if (loadBalancer !== undefined) {
-    [...traefik.ports, apiPort, ...model.tcpPorts.map((port) => Port.tcp(port))].forEach((port) =>
+    [...ports, apiPort, ...model.tcpPorts.map((port) => Port.tcp(port))].forEach((port) =>
       ConnectionRule.between(traefik, {
         from: loadBalancer.connections,
         to: machines,
@@ -78,9 +87,7 @@ export function openPorts(
     );
   }
 
-  clientCidrs?.forEach((cidr) =>
-    traefik.ports.forEach((port) => entrance.allowFromCidr(cidr, port, "clients of the applications")),
-  );
+  clientCidrs?.forEach((cidr) => ports.forEach((port) => entrance.allowFromCidr(cidr, port, "clients of the applications")));
   operatorCidrs?.forEach((cidr) => machines.allowFromCidr(cidr, apiPort, "operators to Traefik"));
 }
 
@@ -90,7 +97,9 @@ export function openPorts(
  * @param resolving the machines of `resolveOn()`, which can follow later
  */
 export function becomeProxyOfApplications(
-  traefik: TraefikDiscovery,
+  traefik: Construct,
+  nodes: INodes,
+  entrance: Connections,
   { model, definitions, hasZone }: ResolvedTraefik,
   props: TraefikDiscoveryProps,
   resolving: ReadonlySet<MachineSet>,
@@ -99,15 +108,15 @@ export function becomeProxyOfApplications(
   const tcp = new TcpClients(traefik, {
     ports: model.tcpPorts,
     masters: marathon.masters,
-    entrance: traefik.connections,
+    entrance,
     resolvesOn: ({ _machines }) =>
       (hasZone && _machines.isInAws) || [_machines, _machines.whole].some((each) => resolving.has(each)),
   });
 
-  const { aws, hasUserSecurityGroups } = traefik.nodes._machines;
+  const { aws, hasUserSecurityGroups } = nodes._machines;
   const hasOwnGroups = securityGroupId !== undefined || hasUserSecurityGroups;
   const hasUnknownRules = aws === undefined || (hasOwnGroups && loadBalancer !== true);
-  const http = new HttpClients(traefik, { model, marathon, entrance: traefik.connections, hasUnknownRules, clientCidrs });
+  const http = new HttpClients(traefik, { model, marathon, entrance, hasUnknownRules, clientCidrs });
 
   const proxy = traefikProxy(model, marathon.masters, definitions, {
     tcp,
@@ -119,7 +128,9 @@ export function becomeProxyOfApplications(
 
 /** Only with `publicHttps`. */
 export function createPublicLoadBalancer(
-  traefik: TraefikDiscovery,
+  traefik: Construct,
+  nodes: INodes,
+  machines: Connections,
   { publicHttps, flags }: TraefikModel,
   { operatorCidrs }: TraefikDiscoveryProps,
 ): ApplicationLoadBalancer | undefined {
@@ -127,8 +138,7 @@ export function createPublicLoadBalancer(
     return undefined;
   }
 
-  const { nodes, machineConnections: machines } = traefik;
-  const network = requireNetwork(traefik, "publicHttps", "remove it, or run Traefik on a NodeGroup");
+  const network = requireNetwork(traefik, nodes, "publicHttps", "remove it, or run Traefik on a NodeGroup");
   const { balancer } = new PublicEntrance(traefik, "Public", { model: publicHttps, network, nodes, machines });
 
   if (flags.some(([flag]) => /^metrics\.prometheus/i.test(flag))) {
@@ -149,7 +159,7 @@ export function claimDomain(traefik: TraefikDiscovery): void {
 
 export function createPrivateDnsZone(traefik: TraefikDiscovery, loadBalancer?: NetworkLoadBalancer, dnsTargets?: string[]): void {
   const { aws, privateIps } = traefik.nodes._machines;
-  const network = requireNetwork(traefik, "privateZone");
+  const network = requireNetwork(traefik, traefik.nodes, "privateZone");
   const zone = new WildcardDnsZone(traefik, "Zone", {
     network,
     domain: traefik.domain,
@@ -165,8 +175,13 @@ export function createPrivateDnsZone(traefik: TraefikDiscovery, loadBalancer?: N
   protectTargets(traefik, zone, network);
 }
 
-function requireNetwork(traefik: TraefikDiscovery, property: string, fix = "remove it, and use resolveOn()"): IClusterNetwork {
-  const { network } = traefik.nodes._machines;
+function requireNetwork(
+  traefik: Construct,
+  nodes: INodes,
+  property: string,
+  fix = "remove it, and use resolveOn()",
+): IClusterNetwork {
+  const { network } = nodes._machines;
   if (network === undefined) {
     throw new ConfigurationError(traefik.node.path, {
       what: `${property} is not supported on existing hosts, because their network is unknown`,

@@ -4,7 +4,11 @@ import { describeMachines, volumeAsset } from "../../../nodes/volumes/volume-ass
 import { StackRecord } from "../../../record/stack-record";
 import type { IMesosAgentPool, IMesosMasters } from "../../cluster";
 
-/** Keeps a plan from deleting the disks of agents if the masters would not look for persistent volumes first. */
+/**
+ * Keeps a plan from deleting the disks of agents if the masters would not look for persistent volumes first.
+ *
+ * @param pool unfinished; its members are read only during synthesis
+ */
 export function protectAgentDisks(pool: IMesosAgentPool, nodes: INodes, { _facts, _pools }: IMesosMasters): void {
   const machines = nodes._machines;
   StackRecord.of(nodes).protect(() =>

@@ -4,10 +4,10 @@ import { Fn, TerraformStack } from "../../../core/terraform";
 import { hasToken } from "../../../core/tokens";
 import { MachineFragment } from "../../../machine/machine-fragment";
 import { regionOf } from "../../../nodes/aws/location";
+import { INodes } from "../../../nodes/nodes";
 import { networkOf } from "../../../terraform/aws-provider";
 import { canShare, comparable } from "../../../terraform/references";
 import { EcrRepository, matchesPattern, parseRepository } from "../../containers/ecr-repositories";
-import type { MesosAgentPool } from "../mesos-agent-pool";
 import type { MesosAgentPoolProps } from "../mesos-agent-pool-props";
 import type { PoolSettings } from "../pool-settings";
 import { LOG_IN, PULL, repositoryArn, splitInTerraform } from "./ecr-access";
@@ -38,7 +38,8 @@ export class PoolImages {
   private ownLogin?: string;
 
   public constructor(
-    private readonly pool: MesosAgentPool,
+    private readonly pool: Construct,
+    private readonly nodes: INodes,
     private readonly settings: PoolSettings,
     private readonly props: MesosAgentPoolProps,
   ) {
@@ -108,7 +109,7 @@ export class PoolImages {
   }
 
   private obstacleFor(workload: Construct, url: string): Obstacle | undefined {
-    const { operatingSystem: os, _machines: machines } = this.pool.nodes;
+    const { operatingSystem: os, _machines: machines } = this.nodes;
     if (os.cgroupVersion !== 2) {
       const fix = "set `pool` to a pool with Debian 12, or Ubuntu 22.04 or later";
       return { reason: `${os.toString()} has no credential helper for ECR`, fix };
@@ -140,7 +141,7 @@ export class PoolImages {
     }
 
     const split = splitInTerraform(url);
-    if (homeStack !== TerraformStack.of(this.pool) || networkOf(this.pool.nodes)?.provider?.alias !== undefined) {
+    if (homeStack !== TerraformStack.of(this.pool) || networkOf(this.nodes)?.provider?.alias !== undefined) {
       return split;
     }
     this.home ??= homeRegistry(new Construct(this.pool, "Registry"));
@@ -148,7 +149,7 @@ export class PoolImages {
   }
 
   private grant(repository: EcrRepository): void {
-    const profile = this.pool.nodes._machines.aws?.instanceProfile;
+    const profile = this.nodes._machines.aws?.instanceProfile;
     if (this.arns.push(repositoryArn(repository, profile?.partition)) === 1) {
       const login = this.props.ecrRepositories === undefined ? [LOG_IN] : [];
       profile?.addPermissions([...login, { action: PULL, resource: this.arns }]);
@@ -174,7 +175,7 @@ export class PoolImages {
   }
 
   private watchForOwnLogin(): void {
-    const { hasUserImage, builders } = this.pool.nodes._machines;
+    const { hasUserImage, builders } = this.nodes._machines;
     if (hasUserImage || this.props.flags?.docker !== undefined) {
       this.keepOwnLogin(`its ${hasUserImage ? "machine image" : "flags.docker"} can have its own login`);
     }

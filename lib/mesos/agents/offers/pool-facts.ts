@@ -1,8 +1,9 @@
+import { Construct } from "constructs";
+import { INodes } from "../../../nodes/nodes";
 import { flagValue } from "../../flags/resolve-flags";
 import { GuardedPort } from "../../security/local-firewall";
 import { TaskMetadata } from "../../security/task-metadata";
 import { PoolImages } from "../images/pool-images";
-import type { MesosAgentPool } from "../mesos-agent-pool";
 import type { MesosAgentPoolProps } from "../mesos-agent-pool-props";
 import { PoolSettings } from "../pool-settings";
 import { PoolSelector, selectPool } from "./pool-selector";
@@ -27,7 +28,8 @@ export interface PoolFacts {
 }
 
 export function describePool(
-  pool: MesosAgentPool,
+  pool: Construct,
+  nodes: INodes,
   settings: PoolSettings,
   props: MesosAgentPoolProps,
   whyReplacementsCannotWait: string | undefined,
@@ -42,7 +44,7 @@ export function describePool(
     dockerSocket: flagValue(model.flags, "docker_socket"),
     taskMetadata: props.taskMetadata,
     isDedicated: props.dedicated === true,
-    images: new PoolImages(pool, settings, props),
-    select: () => selectPool(pool, settings, props),
+    images: new PoolImages(pool, nodes, settings, props),
+    select: () => selectPool(pool, nodes, settings, props),
   };
 }

@@ -2,8 +2,8 @@ import { IConstruct } from "constructs";
 import { ConfigurationError } from "../../../core/errors";
 import { lastingPath } from "../../../core/lasting-path";
 import { escapeRegExp } from "../../../core/regular-expressions";
+import { INodes } from "../../../nodes/nodes";
 import type { IMesosAgentPool } from "../../cluster";
-import type { MesosAgentPool } from "../mesos-agent-pool";
 import type { MesosAgentPoolProps } from "../mesos-agent-pool-props";
 import type { PoolSettings } from "../pool-settings";
 
@@ -38,8 +38,8 @@ export function dedicatedSettings(pool: IConstruct, props: MesosAgentPoolProps):
 }
 
 /** Prefers host names, because agents with a new attribute get new IDs, and lose their tasks. */
-export function selectPool(pool: MesosAgentPool, { late }: PoolSettings, props: MesosAgentPoolProps): PoolSelector {
-  const machines = pool.nodes._machines;
+export function selectPool(pool: IConstruct, nodes: INodes, { late }: PoolSettings, props: MesosAgentPoolProps): PoolSelector {
+  const machines = nodes._machines;
   if (props.dedicated === true) {
     return { field: DEDICATED_ATTRIBUTE, expression: nameOf(pool) };
   }
@@ -50,7 +50,7 @@ export function selectPool(pool: MesosAgentPool, { late }: PoolSettings, props: 
 
   const expression =
     machines.pool === undefined
-      ? [...pool.nodes.fqdns].sort().map(escapeRegExp).join("|")
+      ? [...nodes.fqdns].sort().map(escapeRegExp).join("|")
       : `${machines.pool.prefix}-[0-9]{4}${escapeRegExp(`.${machines.networkContext.domainName}`)}`;
   return { field: "hostname", expression };
 }
