@@ -1,6 +1,5 @@
-/** Fixes the seed of property tests in CI, so that results do not depend on luck. Elsewhere, each run tries new values. */
+/** Gives all property tests and samples the seed of this run. A test that set its own seed would never try new values. */
 const { configureGlobal } = require("fast-check");
+const { seedOf } = require("./seeds");
 
-if (process.env.CI) {
-  configureGlobal({ seed: 2017 });
-}
+configureGlobal({ seed: seedOf(process.env.SEED) });

@@ -133,10 +133,7 @@ const EDIT = fc.oneof(
   { weight: 5, arbitrary: fc.constantFrom(...LISTED) },
   { weight: 1, arbitrary: fc.tuple(fc.constantFrom(...Object.keys(EDITS)), fc.jsonValue({ maxDepth: 2 })) },
 );
-const RANDOM = fc.sample(fc.tuple(fc.constantFrom(...BASES), fc.array(EDIT, { minLength: 2, maxLength: 4 })), {
-  seed: 1,
-  numRuns: 3000,
-});
+const RANDOM = fc.sample(fc.tuple(fc.constantFrom(...BASES), fc.array(EDIT, { minLength: 2, maxLength: 4 })), 3000);
 const REQUESTS = [
   ...BASES.flatMap((base) => LISTED.map((edit) => edited(base, [edit]))),
   ...RANDOM.map(([base, edits]) => edited(base, edits)),

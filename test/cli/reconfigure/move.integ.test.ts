@@ -102,7 +102,6 @@ test("no interruption allows two quorums or loses the majority, and a later run 
     }
   };
   await fc.assert(fc.asyncProperty(fc.tuple(size, size), fc.boolean(), failures, fc.boolean(), run), {
-    seed: 62,
     numRuns: IS_LONG_RUN ? 300 : 12,
   });
 });

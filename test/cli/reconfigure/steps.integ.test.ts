@@ -48,7 +48,7 @@ function expectSafe(now: Stage, next: Stage): void {
 }
 
 const NUMBERS = fc.uniqueArray(fc.integer({ min: 1, max: 9 }), { minLength: 3, maxLength: 9 });
-const SEEDED = { seed: 62, numRuns: 300 };
+const RUNS = { numRuns: 300 };
 
 test("the model finds the jumps that lose data", () => {
   expect(() => expectSafe(stageOf("ZooKeeper", [1, 2, 3]), stageOf("ZooKeeper", [1, 2, 3, 4, 5]))).toThrow();
@@ -74,7 +74,7 @@ test("no step allows two disjoint quorums or loses the majority, also if the goa
       expect(now).toEqual(stageOf(kind, last));
       expect(nextStage(stageOf(kind, last), now)).toBeUndefined();
     }),
-    SEEDED,
+    RUNS,
   );
 });
 
@@ -94,7 +94,7 @@ test("a revert drops a removal that has not happened, and is safe with the setti
         }
       }
     }),
-    SEEDED,
+    RUNS,
   );
 });
 
@@ -106,7 +106,7 @@ test("no step reverses the order of two machines, wherever the goal has its new 
       const common = (stage: Stage, other: Stage) => stage.machines.filter((name) => other.machines.includes(name));
       stages.slice(1).forEach((next, index) => expect(common(next, stages[index])).toEqual(common(stages[index], next)));
     }),
-    SEEDED,
+    RUNS,
   );
 });
 
@@ -121,7 +121,7 @@ test("new members come before old ones leave, leaders leave last, and clients ge
       expect(early.map(({ name }) => name)).not.toContain(start.machines[0]);
       expect(new Set(stages.map(({ zooKeeper }) => String(zooKeeper?.listed))).size).toBeLessThanOrEqual(2);
     }),
-    SEEDED,
+    RUNS,
   );
 });
 

@@ -3,6 +3,7 @@ import { readFileSync, writeFileSync } from "fs";
 import { join } from "path";
 import { gzipSync } from "zlib";
 import { TerraformStack, TerraformVariable } from "cdktf";
+import fc from "fast-check";
 import { parse } from "yaml";
 import {
   AclEntity,
@@ -182,19 +183,17 @@ test("each member of a group has its own object", () => {
 });
 
 test("settings and certificates of any size fit, and arrive", () => {
-  for (let seed = 0; seed < 6; seed++) {
-    const [first, second] = createHash("sha256").update(`${seed}`).digest();
-    const [acls, certificates] = [1 + Math.floor(first ** 2 / 64), second % 11];
+  const aclCount = fc.nat(255).map((root) => 1 + Math.floor(root ** 2 / 64));
+  for (const [acls, certificates] of fc.sample(fc.noBias(fc.tuple(aclCount, fc.nat(10))), 6)) {
     const stack = masterWith(acls, { caCertificates: COMPANY.caCertificates.slice(0, certificates) });
     const [userData] = userDataOf(stack);
     const complete = Object.values(plannedObjects(stack)).find((text) => text.includes("runcmd")) ?? userData;
     expect({
-      seed,
       fits: gzipSync(userData).length < LIMIT,
       acls: complete.match(/"p[0-9a-f]{64}"/g)?.length,
       certificates: new Set(complete.match(/mesos-constructs-\w+\.crt/g)).size,
       hasQuorum: userData.includes("path: /etc/mesos-master/quorum"),
-    }).toEqual({ seed, fits: true, acls, certificates, hasQuorum: true });
+    }).toEqual({ fits: true, acls, certificates, hasQuorum: true });
   }
 });
 

@@ -13,7 +13,7 @@ import { temporaryFolder } from "../../../support/tools";
 import { generated } from "./generated";
 
 /** More rounds find rarer cases: `ROUNDS=100 SEED=7 npx jest round-trip`. */
-const [ROUNDS, SEED] = [Number(process.env.ROUNDS ?? 5), Number(process.env.SEED ?? 61)];
+const ROUNDS = Number(process.env.ROUNDS ?? 5);
 
 type Row = Pick<MesosFlag, "name" | "type" | "property" | "unit" | "values" | "items" | "builtIns"> & { readonly bare?: string };
 
@@ -248,7 +248,7 @@ function settingsIn(
 
 const folder = temporaryFolder();
 
-test.each(fc.sample(CLUSTERS, { seed: SEED, numRuns: ROUNDS }).map((cluster, round) => ({ cluster, round })))(
+test.each(fc.sample(CLUSTERS, ROUNDS).map((cluster, round) => ({ cluster, round })))(
   "each setting of cluster $round is unchanged, or the report names its change",
   async ({ cluster, round }) => {
     const machines = [1, 2, 3].map((n) =>

@@ -3,7 +3,7 @@ import { describeEdits } from "./describe-edits";
 import { allWrapped, constructEdits, Edit, propertyEdits, shapeEdits } from "./edits";
 import { PLATFORM } from "./platform";
 
-/** CI fixes the seed. To repeat an edit, select it in `all.long.test.ts`. */
+/** The seed selects the edits. To repeat one, select it in `all.long.test.ts`. */
 function sample(edits: Edit[], size: number): Edit[] {
   return fc.sample(fc.noBias(fc.subarray(edits, { minLength: size, maxLength: size })), 1)[0];
 }
