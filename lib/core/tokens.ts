@@ -22,6 +22,11 @@ export function isListToken(list: readonly unknown[] = []): boolean {
   return list.some((item) => typeof item === "string" && item.includes("#{TfToken["));
 }
 
+/** Whether a list is one reference and nothing else. cdktf cannot resolve such a reference beside other items or text. */
+export function isWholeListToken(list: readonly unknown[]): boolean {
+  return list.length === 1 && /^#\{TfToken\[[^\]]*\]\}$/.test(String(list[0]));
+}
+
 /** cdktf represents a reference to a map as a map of one such key. Merging the map breaks the reference. */
 export function isMapToken(map: object = {}): boolean {
   return Object.keys(map).some((key) => key.includes("&{TfToken["));

@@ -30,8 +30,11 @@ export function typedReference(path: string, name: string, type: string, value: 
   if (type === "number") {
     return Token.asNumber(value);
   }
-  if (PASSED_ON.test(name)) {
+  if (type === "boolean" && PASSED_ON.test(name)) {
     return value;
+  }
+  if (type === "string[]" && PASSED_ON.test(name)) {
+    return Token.asList(value);
   }
   if (type.endsWith("[]")) {
     throw unresolvedList(path, name);

@@ -1,6 +1,7 @@
 import coerce from "semver/functions/coerce";
 import satisfies from "semver/functions/satisfies";
 import { ConfigurationError, Remedy } from "../core/errors";
+import { isWholeListToken } from "../core/tokens";
 import { isUnresolved } from "../machine/unresolved";
 
 /** The values that a property accepts. `value-types.ts` has those that several constructs use. */
@@ -27,7 +28,8 @@ export interface ValueType {
 export function checkValue(path: string, properties: Readonly<Record<string, unknown>>, type: ValueType): void {
   for (const [name, value] of Object.entries(properties)) {
     if (Array.isArray(value)) {
-      checkValue(path, Object.fromEntries(value.map((item, index) => [`${name}[${index}]`, item])), type);
+      const items = type.isLiteral !== true && isWholeListToken(value) ? [] : value;
+      checkValue(path, Object.fromEntries(items.map((item, index) => [`${name}[${index}]`, item])), type);
     } else if (value !== undefined && (type.isLiteral === true || !isUnresolved(value)) && !type.accepts(value)) {
       const { inJson, remedy } = type;
       throw new ConfigurationError(path, {
