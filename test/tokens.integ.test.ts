@@ -1,12 +1,15 @@
 import { parse as parseToml } from "@iarna/toml";
-import { Fn, Lazy, TerraformElement, TerraformVariable, Token } from "cdktf";
+import { Fn, Lazy, TerraformElement, TerraformVariable, Testing, Token } from "cdktf";
 import { resolve } from "cdktf/lib/_tokens";
 import { Construct } from "constructs";
 import fc from "fast-check";
 import { parse as parseYaml } from "yaml";
+import { checkpointTokens } from "../scripts/test-runner/token-checkpoint";
 import { Fixtures } from "./support/api/samples";
 import { allSlots, Slot } from "./support/api/slots";
+import { IS_LONG_RUN } from "./support/long-run";
 import { evaluate } from "./support/terraform/evaluate";
+import { temporaryFolder } from "./support/tools";
 
 /** As an expression, this text is 2008. */
 const DATE = "2024-01-15";
@@ -49,34 +52,50 @@ interface Outcome {
   readonly variables: Readonly<Record<string, unknown>>;
 }
 
+interface Form {
+  readonly kind: string;
+  readonly isTyped: boolean;
+}
+
+const FORMS: readonly Form[] = Object.keys(KINDS).flatMap((kind) => [true, false].map((isTyped) => ({ kind, isTyped })));
+
+/** A round gives each slot one form, and the next round gives it the next form. So all rounds together try every pair. */
+const ROUNDS = IS_LONG_RUN ? [...FORMS.keys()] : fc.sample(fc.noBias(fc.nat(FORMS.length - 1)), 1);
+
+const outdir = temporaryFolder();
+
+/** The apps share a folder, because none writes to it, and thousands of folders take seconds to remove. */
+function newFixtures(): Fixtures {
+  return new Fixtures(undefined, Testing.app({ outdir }));
+}
+
 // If a new property fails with an error about a different one, add valid values for that one to test/support/api/samples.ts.
-test("every property works with a token, or names itself in an error", () => {
-  const slots = allSlots();
-  const choice = fc.record({ kind: fc.constantFrom(...Object.keys(KINDS)), isTyped: fc.boolean() });
-  const choices = fc.array(fc.noBias(choice), { minLength: slots.length, maxLength: slots.length });
-  const property = fc.property(fc.noShrink(choices), (chosen) => {
-    const results = slots.map((slot, index) => attempt(slot, `v${index}v`, chosen[index]));
-    const outcomes = results.filter((result) => typeof result === "object");
-    const faults = [...results.filter((result) => typeof result === "string"), ...wrongValues(outcomes)];
-    expect(faults).toEqual([]);
-    // Refusing everything would pass the rest.
-    expect(outcomes.length).toBeGreaterThan(300);
+test.each(ROUNDS)("every property works with a token, or names itself in an error (round %i)", (round) => {
+  const dropTokens = checkpointTokens();
+  const results = allSlots().map((slot, index) => {
+    // The tokens of the previous slot would keep its stacks in memory.
+    dropTokens();
+    return attempt(slot, `v${index}v`, FORMS[(index + round) % FORMS.length]);
   });
-  fc.assert(property, { numRuns: 1 });
+  const outcomes = results.filter((result) => typeof result === "object");
+  const faults = [...results.filter((result) => typeof result === "string"), ...wrongValues(outcomes)];
+  expect(faults).toEqual([]);
+  // Refusing everything would pass the rest.
+  expect(outcomes.length).toBeGreaterThan(300);
 });
 
 /** Returns a fault, the templates to evaluate, or nothing if an error names the property. */
-function attempt(slot: Slot, name: string, choice: { kind: string; isTyped: boolean }): Outcome | string | undefined {
-  const label = `${slot.label} (${choice.kind}${choice.isTyped ? "" : ", untyped"})`;
+function attempt(slot: Slot, name: string, form: Form): Outcome | string | undefined {
+  const label = `${slot.label} (${form.kind}${form.isTyped ? "" : ", untyped"})`;
   let value: unknown =
     { number: NUMBER, boolean: true, list: [DATE + END], map: { KEY: DATE + END } }[slot.type as string] ?? DATE + END;
-  const fixtures = new Fixtures();
+  const fixtures = newFixtures();
   const variable = new TerraformVariable(fixtures.stack, name, {});
   // The text depends on what the property accepts, which only matters if it accepts a token.
-  const untyped = KINDS[choice.kind](variable, () => value);
+  const untyped = KINDS[form.kind](variable, () => value);
   let literal: string[] | undefined;
   try {
-    slot.create(fixtures, choice.isTyped ? TYPED[slot.type](untyped) : untyped);
+    slot.create(fixtures, form.isTyped ? TYPED[slot.type](untyped) : untyped);
     validate(fixtures);
     if (slot.type === "string") {
       value = TEXTS.slice(0, -1).find((text) => (literal = withLiteral(slot, text)) !== undefined) ?? value;
@@ -103,7 +122,7 @@ function validate({ subject }: Fixtures): void {
 }
 
 function withLiteral(slot: Slot, text: string): string[] | undefined {
-  const fixtures = new Fixtures();
+  const fixtures = newFixtures();
   try {
     slot.create(fixtures, text);
     validate(fixtures);

@@ -1,5 +1,5 @@
 import { AwsProvider } from "@cdktf/provider-aws/lib/provider";
-import { TerraformResource, TerraformStack, TerraformVariable } from "cdktf";
+import { App, TerraformResource, TerraformStack, TerraformVariable } from "cdktf";
 import { Construct } from "constructs";
 import * as mesos from "../../../lib";
 import { newStack } from "../cluster";
@@ -222,7 +222,7 @@ export const SIBLINGS: Readonly<Record<string, readonly object[] | undefined>> =
 
 /** A stack with the constructs that the subject of a test needs. Each is created on first use. */
 export class Fixtures {
-  public readonly stack: TerraformStack = newStack();
+  public readonly stack: TerraformStack;
   public readonly scope: Construct;
 
   /** Options that the subject needs for one of its values. */
@@ -231,7 +231,8 @@ export class Fixtures {
   private readonly created = new Map<string, unknown>();
 
   /** @param id construct ID of a parent of all constructs */
-  public constructor(id?: string) {
+  public constructor(id?: string, app?: App) {
+    this.stack = newStack("test", app);
     this.scope = id === undefined ? this.stack : new Construct(this.stack, id);
   }
 
