@@ -2,14 +2,14 @@ import { execFile, spawnSync } from "child_process";
 import { mkdirSync, symlinkSync } from "fs";
 import { delimiter, join } from "path";
 import { promisify } from "util";
-import { NEWEST_NODE, OLDEST_NODE, README_NODE } from "../../test/support/package/node-versions";
+import { NEWEST_NODE, nodeProgram, OLDEST_NODE, README_NODE } from "../../test/support/package/node-versions";
 import { pythonNamed } from "../../test/support/programs/pythons";
 import { providerFolder } from "../../test/support/terraform/terraform-providers";
 import { announce } from "../embedded-aws/activity";
 import { condaPackage } from "../embedded-aws/conda";
 import { makeOnce, PROJECT, WORK } from "../embedded-aws/folders";
 import { pythonWithMoto, SYSTEM_PYTHON } from "../embedded-aws/python";
-import { SetupError } from "../embedded-aws/setup-error";
+import { missingFor, SetupError } from "../embedded-aws/setup-error";
 import { terraformProgram } from "../embedded-aws/terraform";
 import { terraformEnvironment } from "../embedded-aws/terraform-environment";
 
@@ -20,40 +20,66 @@ interface SetUpOptions {
   readonly installsPackages: boolean;
 }
 
-const run = (script: string) => promisify(execFile)("bash", ["-c", script], { cwd: PROJECT, maxBuffer: 2 ** 28 });
+interface Tools {
+  /** Waits for the machines' images, which the quick tests do not need. */
+  readonly machineImages: () => Promise<void>;
+}
 
-let hasPackages = false;
-
-/** Installs what most tests of a level need, so that one line reports a failure instead of every test. Tests install the rest on first use. */
-export async function setUpLevel(level: string, { isWhole, installsPackages }: SetUpOptions): Promise<void> {
+/** Installs what most tests need, so that one line reports a failure instead of every test. Tests install the rest on first use. */
+export async function setUpTools({ isWhole, installsPackages }: SetUpOptions): Promise<Tools> {
   if (spawnSync("openssl", ["version"]).status !== 0) {
     throw new SetupError("openssl is not installed; install it with your package manager");
   }
   // Synthesis asks this program for its version.
   process.env.TERRAFORM_BINARY_NAME = terraformProgram().command;
   bypassPythonWrapper();
-  if (level === "quick" || !installsPackages || hasPackages) {
-    return;
+  if (!installsPackages) {
+    return { machineImages: async () => undefined };
   }
-  hasPackages = true;
+
   announce(`Installing Debian packages${isWhole ? ", and building the library and the machines' file system" : ""}`);
   // Each of these uses one core. Otherwise, the first tests would all wait for them.
-  const machines = `scripts/setup/debian-packages.sh${isWhole ? " && node --require tsx/cjs scripts/setup/machine-images.ts" : ""}`;
-  const inBackground = Promise.all([run(machines), ...(isWhole ? [run("node scripts/packaging/prepare.js")] : [])]);
+  const packages = inBackground("scripts/setup/debian-packages.sh");
+  const library = isWhole ? inBackground("node scripts/packaging/prepare.js") : undefined;
   terraformEnvironment();
   pythonWithMoto();
   // The Python of CentOS 7.
   if (pythonNamed("python2.7") === undefined) {
     process.env.PATH += `${delimiter}${join(condaPackage("python", "2.7"), "bin")}`;
   }
-  // Install these now, because building the file system leaves one core idle.
   if (isWhole) {
-    [OLDEST_NODE, README_NODE, NEWEST_NODE].forEach((version) => condaPackage("nodejs", version));
+    [OLDEST_NODE, README_NODE, NEWEST_NODE].forEach((version) => nodeProgram(version));
     providerFolder();
   }
-  await inBackground.catch(({ message, stdout }) => {
-    throw new SetupError(`${message}${stdout}`);
-  });
+  await packages();
+  const images = isWhole ? inBackground("node --require tsx/cjs scripts/setup/machine-images.ts") : undefined;
+  // The build writes a file of lib, which tests read.
+  await library?.();
+  return { machineImages: async () => images?.() };
+}
+
+/** The path of the newest Node.js, in which the tests need a quarter less time. If it cannot be installed, that of the running one. */
+export function fastestNode(): string {
+  const [reason] = missingFor(() => nodeProgram(NEWEST_NODE));
+  if (reason !== undefined) {
+    announce(`Running the tests in Node.js ${process.versions.node} instead of ${NEWEST_NODE}: ${reason}`);
+    return process.execPath;
+  }
+  return nodeProgram(NEWEST_NODE);
+}
+
+/** Starts a script. Returns a function that waits for its end, and throws if it has failed. */
+function inBackground(script: string): () => Promise<void> {
+  const failure = promisify(execFile)("bash", ["-c", script], { cwd: PROJECT, maxBuffer: 2 ** 28 }).then(
+    () => undefined,
+    ({ message, stdout }) => new SetupError(`${message}${stdout}`),
+  );
+  return async () => {
+    const error = await failure;
+    if (error !== undefined) {
+      throw error;
+    }
+  };
 }
 
 /** Scripts under test start `python3` from the `PATH`, where a wrapper of pyenv would cost more than most programs do. */

@@ -4,17 +4,16 @@ const { availableParallelism } = require("node:os");
 const { join } = require("node:path");
 const { parseArgs } = require("node:util");
 const { filesOf, pathOf } = require("../../test/levels");
-const { NEWEST_NODE } = require("../../test/support/package/node-versions");
-const { condaPackage } = require("../embedded-aws/conda");
-const { setUpLevel } = require("../setup/test-tools");
+const { fastestNode, setUpTools } = require("../setup/test-tools");
 const { clearCpuLog, CPU_LOG } = require("./cpu-log");
+const { howToRepeat, seedOf } = require("./seeds");
 const { select } = require("./selection");
 const { minutes, TestRun } = require("./test-run");
 
 const OPTIONS = { ci: { type: "boolean" }, all: { type: "boolean" }, shard: { type: "string" } };
 
 /** The budgets on two idle cores, from the start of `scripts/test`. */
-const MOST_MINUTES = { quick: 7, ci: 65, full: Infinity };
+const MOST_MINUTES = { quick: 5, ci: 60, full: Infinity };
 
 /** Quick tests only compute, and a cluster of `full` keeps a core busy. The tests of `ci` wait half of the time for Terraform or for machines. */
 const WORKERS_PER_CORE = { quick: 1, ci: 2, full: 1 };
@@ -27,13 +26,18 @@ async function main() {
   }
   const begun = Number(process.env.TESTS_BEGUN) * 1000;
   const run = new TestRun(join(__dirname, "../.."));
-  const installsPackages = values.all === true || values.ci === true;
+  const seed = seedOf(process.env.SEED, values.all === true);
+  process.env.SEED = String(seed);
+  const installsPackages = (values.all === true || values.ci === true) && stages.some(({ level }) => level !== "quick");
+  const { machineImages } = await setUpTools({ isWhole: positionals.length === 0, installsPackages });
   const ends = [];
   clearCpuLog();
   for (const { level, files } of stages) {
-    await setUpLevel(level, { isWhole: positionals.length === 0, installsPackages });
-    // The newest Node.js is faster. The other levels keep testing the library, and measuring it, in the installed one.
-    run.node = installsPackages && level === "ci" ? join(condaPackage("nodejs", NEWEST_NODE), "bin/node") : process.execPath;
+    if (level !== "quick") {
+      await machineImages();
+    }
+    // With --all, the other levels test the library, and measure it, in the installed Node.js.
+    run.node = values.all === true && level !== "ci" ? process.execPath : fastestNode();
     const args = [
       `--selectProjects=${level}`,
       `--maxWorkers=${availableParallelism() * WORKERS_PER_CORE[level]}`,
@@ -44,7 +48,8 @@ async function main() {
       ...(files.length === filesOf(level).length ? [] : ["--runTestsByPath", ...files.map(pathOf)]),
     ];
     run.run(`level ${level}`, args);
-    const isSlow = Date.now() - begun > MOST_MINUTES[level] * 60_000;
+    // An earlier level shares its time with the installations for the later ones.
+    const isSlow = level === stages.at(-1).level && Date.now() - begun > MOST_MINUTES[level] * 60_000;
     ends.push(`${level} after ${minutes(Date.now() - begun)}${isSlow ? ` (SLOW: the budget is ${MOST_MINUTES[level]}:00)` : ""}`);
   }
   const { passed, failed, skipped, lines } = run.summary;
@@ -56,7 +61,7 @@ async function main() {
   ];
   // A skipped test lacks something that it needs, so it counts as failed.
   const counts = `${passed} passed, ${failed + skipped} failed${skipped > 0 ? `, ${skipped} skipped` : ""}`;
-  console.log(["", ...times, "", ...omissions, ...shards, ...lines, counts].join("\n"));
+  console.log(["", ...times, "", ...omissions, ...shards, ...howToRepeat(seed), ...lines, counts].join("\n"));
   process.exitCode = failed + skipped > 0 ? 1 : 0;
 }
 
