@@ -66,7 +66,7 @@ export async function commitProject(repository: string): Promise<string> {
 /** An app in a separate folder that imports the installed package. */
 export class ConsumerApp {
   public constructor(
-    private readonly folder: string,
+    public readonly folder: string,
     private readonly code: string,
     manifest = "{}",
   ) {
@@ -96,14 +96,14 @@ export class ConsumerApp {
   }
 
   /** Runs the app as plain JavaScript and returns the types of its Terraform resources. */
-  public async synthesize(module: ts.ModuleKind.CommonJS | ts.ModuleKind.ES2022): Promise<string[]> {
+  public async synthesize(module: ts.ModuleKind.CommonJS | ts.ModuleKind.ES2022, node = process.execPath): Promise<string[]> {
     const file = module === ts.ModuleKind.CommonJS ? "main.cjs" : "main.mjs";
     const compilerOptions = { target: ts.ScriptTarget.ES2022, module };
     const { outputText } = ts.transpileModule(this.code, { compilerOptions });
     // ES modules can't import folders, and the provider has no package exports.
     const script = file === "main.mjs" ? outputText.replace(/(?<=@cdktf\/[^"]*)(?=")/g, "/index.js") : outputText;
     writeFileSync(join(this.folder, file), script);
-    await run(this.folder, process.execPath, file);
+    await run(this.folder, node, file);
     return Object.keys(JSON.parse(this.stack).resource);
   }
 
