@@ -1,7 +1,7 @@
 import { randomBytes } from "crypto";
 import { AwsProvider } from "@cdktf/provider-aws/lib/provider";
 import { App, Aspects, TerraformDataSource, TerraformResource, TerraformStack, Testing } from "cdktf";
-import { Construct, IConstruct } from "constructs";
+import { Construct } from "constructs";
 import {
   ArchiveBuilder,
   ClusterNetwork,
@@ -23,19 +23,13 @@ import {
   ZooKeeperEnsemble,
 } from "../lib";
 import { NullProvider } from "../lib/core/null-provider";
-import { networkOf } from "../lib/terraform/aws-provider";
-import { inRegion, providersByPath, withAspects } from "./support/aws/two-regions";
+import { inRegion, isAws, providersByPath, withAspects } from "./support/aws/two-regions";
 import { newNetwork, newStack, warnings } from "./support/cluster";
-import { SCENARIOS } from "./support/scenarios";
 
 const access = MachineAccess.systemsManager();
 const emptyStack = (id = "test", app = Testing.app()) => new TerraformStack(app, id);
 const usedProviders = (stack: TerraformStack) => [...new Set(providersByPath(stack).map(([, provider]) => provider))];
 const providerWarnings = (stack: TerraformStack) => warnings(stack).filter((text) => text.includes("provider"));
-
-const isAws = (construct: IConstruct): construct is TerraformResource | TerraformDataSource =>
-  (construct instanceof TerraformResource || construct instanceof TerraformDataSource) &&
-  construct.terraformResourceType.startsWith("aws_");
 
 /** A cluster with every kind of step: updates, hooks, settings with their cleanup, readiness, and a build. */
 function cluster(scope: Construct, network: IClusterNetwork): MesosMasters {
@@ -89,13 +83,6 @@ test("two clusters in one stack each use the provider of their network, also in 
   expect(all.filter(([path, provider]) => provider !== `aws.${regionOf(path)}`)).toEqual([]);
   expect(regions.map((region) => profiles(stack, region))).toEqual([["profile-eu-central-1"], ["profile-us-east-1"]]);
   expect(providerWarnings(stack)).toEqual([]);
-});
-
-test.each(Object.keys(SCENARIOS))("every AWS resource of %s follows a network", (name) => {
-  const stack = SCENARIOS[name]();
-  // The stack's direct children are the user's own.
-  const elements = stack.node.findAll().filter((construct) => isAws(construct) && construct.node.scope !== stack);
-  expect(elements.filter((element) => networkOf(element) === undefined).map(({ node }) => node.path)).toEqual([]);
 });
 
 test("an imported network passes its provider on", () => {

@@ -99,14 +99,15 @@ function rows(): Row[] {
     .map(([, recipe, , property, refused]) => ({ recipe, property, refused }));
 }
 
+const SOURCES = readdirSync(join(ROOT, "lib"), { recursive: true, encoding: "utf8" })
+  .filter((file) => file.endsWith(".ts"))
+  .map((file) => readFileSync(join(ROOT, "lib", file), "utf8"));
+
 /** Properties of every construct, with those of the structs that its own extend. */
 function propertiesOf(construct: string): Set<string> {
-  const texts = readdirSync(join(ROOT, "lib"), { recursive: true, encoding: "utf8" })
-    .filter((file) => file.endsWith(".ts"))
-    .map((file) => readFileSync(join(ROOT, "lib", file), "utf8"));
   const found = new Set<string>();
   const collect = (struct: string) => {
-    for (const text of texts) {
+    for (const text of SOURCES) {
       const [, parents = "", body] =
         new RegExp(`export interface ${struct}(?: extends ([^{]*))? \\{([^]*?)\\n\\}`).exec(text) ?? [];
       [...(body ?? "").matchAll(/^ {2}readonly (\w+)\??:/gm)].forEach(([, name]) => found.add(name));

@@ -1,17 +1,23 @@
+// What must hold for every golden scenario. The tests of a scenario share its synthesis.
+import { readFileSync, rmSync } from "fs";
+import { join } from "path";
 import { TerraformStack, Testing } from "cdktf";
 import { Construct } from "constructs";
-import { FormerPaths } from "../../lib";
-import { RECORD_NAME } from "../../lib/contracts/stack/record-name";
-import { withoutTextLocals } from "../../lib/contracts/stack/text-locals";
-import { SCENARIOS } from "../support/scenarios";
-import { stacksOf } from "../support/scenarios/examples";
-import { ClosedAndOpen } from "../support/stacks/closed-and-open";
+import { FormerPaths } from "../lib";
+import { RECORD_NAME } from "../lib/contracts/stack/record-name";
+import { withoutTextLocals } from "../lib/contracts/stack/text-locals";
+import { networkOf } from "../lib/terraform/aws-provider";
+import { SynthesizedCluster } from "../lib/testing";
+import { isAws } from "./support/aws/two-regions";
+import { SCENARIOS } from "./support/scenarios";
+import { stacksOf } from "./support/scenarios/examples";
+import { ClosedAndOpen } from "./support/stacks/closed-and-open";
 
 /** Changes the arguments with which a program creates a construct of the library. */
 // eslint-disable-next-line no-var -- the imports above already call the library
 var mockRefactor: ((name: string, args: unknown[]) => unknown[]) | undefined;
 
-jest.mock("../../lib", () => {
+jest.mock("../lib", () => {
   const intercepted = (name: string, target: () => unknown): unknown =>
     new Proxy(target, {
       construct: (_, args) => Reflect.construct(target, mockRefactor?.(name, args) ?? args),
@@ -19,7 +25,7 @@ jest.mock("../../lib", () => {
       get: (_, key) =>
         /^(all)?from/i.test(String(key)) ? intercepted(name, Reflect.get(target, key)) : Reflect.get(target, key),
     });
-  const members = Object.entries<() => unknown>(jest.requireActual("../../lib"));
+  const members = Object.entries<() => unknown>(jest.requireActual("../lib"));
   return Object.fromEntries(
     members.map(([name, value]) => [name, typeof value === "function" ? intercepted(name, value) : value]),
   );
@@ -52,19 +58,28 @@ const ONLY_FOR_PEOPLE = new RegExp(
   `^(//|backend|error_message|provisioner|mesosConstructs(Nodes|Build)|.*_generated-secrets_\\w+|${RECORD_NAME}_program)$`,
 );
 
+/** The JSON of each stack in the app. */
+function synthesize(stack: TerraformStack): string[] {
+  const stacks = stacksOf(stack);
+  stacks.forEach((each) => each.prepareStack());
+  return stacks.map((each) => {
+    const folder = Testing.fullSynth(each);
+    const json = readFileSync(join(folder, "stacks", each.node.id, "cdk.tf.json"), "utf8");
+    rmSync(folder, { recursive: true });
+    return json;
+  });
+}
+
 /** Each value that can reach the state, with its place in the stacks. */
-function deployedValues(stack: TerraformStack): Set<string> {
+function deployedValues(texts: readonly string[]): Set<string> {
   const linesOf = (value: unknown, place: string): string[] =>
     typeof value === "object" && value !== null
       ? Object.entries(value).flatMap(([key, inner]) => (ONLY_FOR_PEOPLE.test(key) ? [] : linesOf(inner, `${place}.${key}`)))
       : [`${place} = ${String(value)}`];
-  const stacks = stacksOf(stack);
-  stacks.forEach((each) => each.prepareStack());
-  stacks.forEach((each) => each.runAllValidations());
-  return new Set(stacks.flatMap((each) => linesOf(withoutTextLocals(each.toTerraform()), "")));
+  return new Set(texts.flatMap((text) => linesOf(withoutTextLocals(JSON.parse(text)), "")));
 }
 
-function differences(before: TerraformStack, after: TerraformStack): string[] {
+function differences(before: readonly string[], after: readonly string[]): string[] {
   const [old, current] = [before, after].map(deployedValues);
   const changed = [...old, ...current].filter((line) => !old.has(line) || !current.has(line));
   return changed
@@ -73,11 +88,39 @@ function differences(before: TerraformStack, after: TerraformStack): string[] {
     .map((line) => line.slice(0, 300));
 }
 
-test.each(Object.keys(SCENARIOS))("%s deploys the same if every construct is renamed and wrapped", (name) => {
-  expect(differences(SCENARIOS[name](), refactored(SCENARIOS[name]))).toEqual([]);
+/** Existing hosts keep theirs, because they have no user data. */
+const withoutDescriptions = (json: string) =>
+  JSON.stringify(
+    JSON.parse(json, (_, value) => (value?.mesosConstructsMachine?.resource.startsWith("aws_") ? undefined : value)),
+  );
+
+describe.each(Object.entries(SCENARIOS))("%s", (_, create) => {
+  let stack: TerraformStack;
+  let texts: string[];
+
+  beforeAll(() => {
+    stack = create();
+    texts = synthesize(stack);
+  });
+
+  test("has only AWS resources that follow a network", () => {
+    // The stack's direct children are the user's own.
+    const elements = stack.node.findAll().filter((construct) => isAws(construct) && construct.node.scope !== stack);
+    expect(elements.filter((element) => networkOf(element) === undefined).map(({ node }) => node.path)).toEqual([]);
+  });
+
+  test("has descriptions that show what its user data has", () => {
+    const parsed = texts.map(withoutDescriptions);
+    expect(parsed.join("")).not.toMatch(/"resource":"aws_/);
+    expect(SynthesizedCluster.fromJson(...texts).text).toBe(SynthesizedCluster.fromJson(...parsed).text);
+  });
+
+  test("deploys the same if every construct is renamed and wrapped", () => {
+    expect(differences(texts, synthesize(refactored(create)))).toEqual([]);
+  });
 });
 
 test("two clusters deploy the same if their stack is renamed too", () => {
   const renamed = refactored(() => new ClosedAndOpen(Testing.app(), "renamed-platform"));
-  expect(differences(new ClosedAndOpen(Testing.app(), "platform"), renamed)).toEqual([]);
+  expect(differences(synthesize(new ClosedAndOpen(Testing.app(), "platform")), synthesize(renamed))).toEqual([]);
 });

@@ -16,7 +16,7 @@ import { addFakeMirror } from "../fakes/vendors/fake-mirror";
 import { describeUnless } from "../support/describe-unless";
 import { savedFile } from "../support/inputs/user-files";
 import { unexpected } from "../support/outside/accepted";
-import { goldenMachines, once } from "../support/outside/machines";
+import { GoldenMachine, GoldenStacks, once } from "../support/outside/machines";
 import { pyflakes } from "../support/outside/pyflakes";
 import { pythonScripts, runcmdScripts, shellScripts } from "../support/outside/scripts";
 import { missingShellcheck, shellcheck } from "../support/outside/shellcheck";
@@ -25,10 +25,13 @@ import { SCENARIOS } from "../support/scenarios";
 import { machineConfigs } from "../support/stacks/machine-configs";
 import { ACCEPTED_IN_SCRIPTS, ACCEPTED_IN_UPDATES } from "./accepted-findings";
 
-const machines = goldenMachines();
+export function describeScripts(stacks: GoldenStacks, machines: readonly GoldenMachine[]): void {
+  describeUnless(missingShellcheck, "shellcheck", () => testShellScripts(stacks, machines));
+  describe("pyflakes", () => testPythonScripts(machines));
+}
 
-describeUnless(missingShellcheck, "shellcheck", () => {
-  const scripts = once([...machines.flatMap(([name, machine]) => shellScripts(name, machine)), ...runcmdScripts()]);
+function testShellScripts(stacks: GoldenStacks, machines: readonly GoldenMachine[]): void {
+  const scripts = once([...machines.flatMap(([name, machine]) => shellScripts(name, machine)), ...runcmdScripts(stacks)]);
 
   test("checks every kind of script", () => {
     const places = scripts.map(({ place }) => place).join("\n");
@@ -56,7 +59,7 @@ describeUnless(missingShellcheck, "shellcheck", () => {
       "composed/open-monitoring",
       "book-cluster-a",
     ].flatMap((scenario) =>
-      [...machineConfigs(SCENARIOS[scenario]())].slice(0, 2).map(([path, machine]) => ({
+      [...machineConfigs(stacks[scenario])].slice(0, 2).map(([path, machine]) => ({
         place: `${path}: change`,
         text: asRoot({ text: renderScript(machine) }).text,
       })),
@@ -108,9 +111,9 @@ describeUnless(missingShellcheck, "shellcheck", () => {
       "SC2086 at master-1: runcmd: Double quote to prevent globbing and word splitting. rm -r $1",
     ]);
   });
-});
+}
 
-describe("pyflakes", () => {
+function testPythonScripts(machines: readonly GoldenMachine[]): void {
   // The bundler keeps a whole import statement if the script uses one of its names. Ruff checks the imports of each module.
   const REPEATED_IMPORT = /imported but unused|redefinition of unused/;
   // Its environment is made at the first start.
@@ -133,4 +136,4 @@ describe("pyflakes", () => {
   ])("detects the error in %j", (text, finding) => {
     expect(pyflakes([{ place: "master-1: /script", text }])).toEqual([`master-1: /script:${finding}`]);
   });
-});
+}

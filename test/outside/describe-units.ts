@@ -1,7 +1,7 @@
 import { SynthesizedMachine } from "../../lib/testing";
 import { describeUnless } from "../support/describe-unless";
 import { missingSystemdAnalyze, unitComplaints } from "../support/formats/systemd-analyze";
-import { goldenMachines } from "../support/outside/machines";
+import { GoldenMachine } from "../support/outside/machines";
 import { exposures, ownServices, unitFiles } from "../support/outside/units";
 
 /** How exposed services may be, of 10, by what they do and by the version of systemd that they run under. */
@@ -126,11 +126,15 @@ function systemdOf(name: string, machine: SynthesizedMachine): number {
   return name.startsWith("book-cluster-b/") || sources.some(({ content }) => /\bxenial\b/.test(content)) ? 229 : 249;
 }
 
-describeUnless(missingSystemdAnalyze, "systemd-analyze", () => {
+export function describeUnits(machines: readonly GoldenMachine[]): void {
+  describeUnless(missingSystemdAnalyze, "systemd-analyze", () => testUnits(machines));
+}
+
+function testUnits(machines: readonly GoldenMachine[]): void {
   // Alike machines have alike units.
   const kinds = [
     ...new Map(
-      [...goldenMachines()].reverse().map(([name, machine]) => {
+      [...machines].reverse().map(([name, machine]) => {
         const files = unitFiles(machine);
         return [JSON.stringify(files), { name, files, systemd: systemdOf(name, machine) }];
       }),
@@ -182,4 +186,4 @@ describeUnless(missingSystemdAnalyze, "systemd-analyze", () => {
     );
     expect(highest).toEqual(LIMITS.map(({ atMost }) => atMost));
   });
-});
+}

@@ -1,6 +1,6 @@
 import { AwsProvider } from "@cdktf/provider-aws/lib/provider";
-import { TerraformStack, Testing } from "cdktf";
-import { Construct } from "constructs";
+import { TerraformDataSource, TerraformResource, TerraformStack, Testing } from "cdktf";
+import { Construct, IConstruct } from "constructs";
 import { ClusterNetwork } from "../../../lib";
 
 type Block = Record<string, unknown> & { readonly "//": { readonly metadata: { readonly path: string } } };
@@ -34,3 +34,7 @@ export function providersByPath(stack: TerraformStack): Array<[string, unknown]>
     .flatMap(([type, blocks]) => (type.startsWith("aws_") ? Object.values(blocks) : []))
     .map((block) => [block["//"].metadata.path, block.provider]);
 }
+
+export const isAws = (construct: IConstruct): construct is TerraformResource | TerraformDataSource =>
+  (construct instanceof TerraformResource || construct instanceof TerraformDataSource) &&
+  construct.terraformResourceType.startsWith("aws_");

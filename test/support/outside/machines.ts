@@ -1,10 +1,15 @@
+import { TerraformStack } from "cdktf";
 import { SynthesizedCluster, SynthesizedMachine } from "../../../lib/testing";
-import { SCENARIOS } from "../scenarios";
 
-/** Every machine of the golden scenarios, labeled with its scenario and name. */
-export function goldenMachines(): ReadonlyArray<readonly [string, SynthesizedMachine]> {
-  return Object.entries(SCENARIOS).flatMap(([scenario, stack]) =>
-    SynthesizedCluster.fromStack(stack()).machines.map((machine) => [`${scenario}/${machine.name}`, machine] as const),
+/** A machine of a golden scenario, labeled with its scenario and name. */
+export type GoldenMachine = readonly [string, SynthesizedMachine];
+
+/** The stacks of the golden scenarios, by their names. */
+export type GoldenStacks = Readonly<Record<string, TerraformStack>>;
+
+export function machinesOf(stacks: GoldenStacks): GoldenMachine[] {
+  return Object.entries(stacks).flatMap(([scenario, stack]) =>
+    SynthesizedCluster.fromStack(stack).machines.map((machine) => [`${scenario}/${machine.name}`, machine] as const),
   );
 }
 
@@ -16,6 +21,7 @@ export function filled(text: string): string {
 }
 
 /** Removes duplicates, so that a text on several machines is checked only for the first machine. */
-export function once<T extends { readonly text: string }>(items: readonly T[]): T[] {
-  return items.filter(({ text }, index) => items.findIndex((other) => other.text === text) === index);
+export function once<T extends { readonly text: string }>(items: readonly T[], keyOf = (text: string) => text): T[] {
+  const keys = items.map(({ text }) => keyOf(text));
+  return items.filter((_, index) => keys.indexOf(keys[index]) === index);
 }

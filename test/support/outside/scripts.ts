@@ -1,9 +1,8 @@
 import { SynthesizedMachine } from "../../../lib/testing";
 import { readUnit } from "../formats/unit-file";
-import { SCENARIOS } from "../scenarios";
 import { firstBootScripts } from "../steps/first-boot";
 import { output } from "../tools";
-import { filled } from "./machines";
+import { filled, GoldenStacks } from "./machines";
 
 /** A script that is delivered to a machine. */
 export interface Script {
@@ -41,9 +40,9 @@ export function shellScripts(name: string, machine: SynthesizedMachine): Script[
 }
 
 /** The scripts that complete the first boot of all machines in the golden scenarios. */
-export function runcmdScripts(): Script[] {
-  return Object.entries(SCENARIOS).flatMap(([scenario, stack]) =>
-    firstBootScripts(stack()).map(({ hostname, text }) => ({ place: `${scenario}/${hostname}: runcmd`, text })),
+export function runcmdScripts(stacks: GoldenStacks): Script[] {
+  return Object.entries(stacks).flatMap(([scenario, stack]) =>
+    firstBootScripts(stack).map(({ hostname, text }) => ({ place: `${scenario}/${hostname}: runcmd`, text })),
   );
 }
 

@@ -11,9 +11,13 @@ export const missingShellcheck = missingTools("shellcheck");
 /** ShellCheck does not judge the text of a quoted here-document, but reads it slowly. */
 const withoutHereDocuments = (script: string) => script.replace(/(<<'(END(?:_\d+)?)'\n)[^]*?^\2$/gm, "$1$2");
 
+/** The scripts of similar machines differ only in their numbers and digests, so they have the same findings. */
+const withoutNumbers = (script: string) => script.replace(/\b[0-9a-f]{8,}\b|\d+/g, "0");
+
 /** Runs ShellCheck on scripts, each of which must start with a shebang line. */
 export function shellcheck(whole: readonly Script[]): Finding[] {
-  const scripts = once(whole.map((script) => ({ ...script, text: withoutHereDocuments(script.text) })));
+  const shortened = whole.map((script) => ({ ...script, text: withoutHereDocuments(script.text) }));
+  const scripts = once(shortened, withoutNumbers);
   return inFolder((folder) => {
     scripts.forEach(({ text }, index) => writeFileSync(join(folder, String(index)), text));
     const files = scripts.map((_, index) => String(index));
