@@ -1,21 +1,25 @@
-import { newCluster, warningIds } from "../../cluster/clusters";
-import { describeWithAws } from "../../support/embedded-aws";
-import { Terraform } from "../../support/terraform/terraform";
-import { temporaryFolder } from "../../support/tools";
+import { readFileSync } from "node:fs";
+import { dirname, join } from "node:path";
+import { WORK } from "../../../scripts/embedded-aws/folders";
+import { describeWithTerraform } from "../../support/embedded-aws";
+import { README_NODE, withNode } from "../../support/package/node-versions";
+import { demo } from "../../support/projects/demo";
 
-describeWithAws("a new cluster", (aws) => {
-  const folder = temporaryFolder();
+describeWithTerraform("the demo", () => {
+  test("deploys the README's cluster without a warning, and reads its machines back", async () => {
+    let log = "";
+    const { output, ...result } = await demo(["--keep"], withNode(README_NODE), async (printed) => {
+      const [, launcher] = /^ {2}emulated=(.*)/m.exec(printed) ?? [];
+      log = readFileSync(join(dirname(launcher), "log"), "utf8");
+    });
 
-  test("has no warning in its first plan", async () => {
-    const publicHttps = { domainName: "apps.example.com", hostedZoneId: "Z0123456789ABCDEFGHIJ" };
-    const { stack, cluster } = newCluster({ traefik: { publicHttps } });
-    cluster.addApplication("Shop", { image: "nginx:1.27", port: 80, healthCheckPath: "/", routes: [{ internetFacing: true }] });
-    cluster.addJob("Report", { cmd: "date", schedule: { cron: "0 3 * * *" } });
-    cluster.addJenkins("Jenkins");
-    expect(warningIds(stack)).toEqual([]);
+    expect(result).toEqual({ status: 0, errors: [] });
+    expect(log).toContain("Apply complete!");
+    expect(log.match(/.*\bWarning\b.*/gi)).toBeNull();
 
-    const terraform = new Terraform(folder, aws());
-    terraform.write(stack);
-    expect((await terraform.run("plan")).match(/^Warning: [^]*/m)).toBeNull();
-  }, 300_000);
+    expect(output).toMatch(/ZooKeeperEnsemble .* prod-master-1, prod-master-2, prod-master-3\n/);
+    expect(output).toMatch(/JenkinsMesos .* prod-jenkins-1\n/);
+    expect(output).toMatch(/prod-master-2\.prod\.mesos\.internal +A 10\.20\.(\d+)\.(\d+) +PTR \2\.\1\.20\.10\.in-addr\.arpa\n/);
+    expect(readFileSync(join(WORK, "demo/production/prod-master-2/rootfs/etc/mesos-master/quorum"), "utf8")).toBe("2\n");
+  });
 });

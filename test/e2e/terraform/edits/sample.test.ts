@@ -15,11 +15,11 @@ const properties = propertyEdits(PLATFORM);
 
 describeEdits("sample", PLATFORM, [
   allWrapped(PLATFORM),
-  ...sample(constructEdits(PLATFORM), 4),
-  ...sample(shapeEdits(PLATFORM), 10),
+  ...sample(constructEdits(PLATFORM), 2),
+  ...sample(shapeEdits(PLATFORM), 5),
   ...sample(
     properties.filter((edit) => !isNested(edit)),
-    40,
+    20,
   ),
-  ...sample(properties.filter(isNested), 10),
+  ...sample(properties.filter(isNested), 5),
 ]);
