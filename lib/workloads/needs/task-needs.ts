@@ -78,13 +78,6 @@ export class TaskNeeds {
     });
   }
 
-  /** Sets an environment variable, unless the user has set it. */
-  public addVariable(name: string, value: string): void {
-    if (!this.env.includes(name)) {
-      this.definition.setVariable(name, value);
-    }
-  }
-
   /** Adds an option of `docker run` before the user's options, because Docker uses the last value. It requires `dockerTask`. */
   public addDockerParameter(key: string, value: string): void {
     this.definition.addDockerParameter(key, value);

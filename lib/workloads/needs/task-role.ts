@@ -68,9 +68,9 @@ export class TaskRole {
     this.roleArn = role.arn;
     this.managedPolicies = new ManagedPolicies(needs.scope, "tasks");
 
-    needs.addVariable(CREDENTIALS_VARIABLE, `/${role.arn}`);
+    needs.definition.setVariable(CREDENTIALS_VARIABLE, `/${role.arn}`);
     if (!REGION_VARIABLES.some((name) => needs.env.includes(name))) {
-      REGION_VARIABLES.forEach((name) => needs.addVariable(name, regionOf(this.scope)));
+      REGION_VARIABLES.forEach((name) => needs.definition.setVariable(name, regionOf(this.scope)));
     }
 
     checkLater(needs.scope, () => ({ errors: [this.sizeError], warnings: this.managedPolicies.warnings }));
