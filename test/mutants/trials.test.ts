@@ -1,5 +1,5 @@
-import { sampleOf } from "../scripts/mutation/mutants";
-import { Trials } from "../scripts/mutation/trials";
+import { sampleOf } from "../../scripts/mutation/mutants";
+import { Trials } from "../../scripts/mutation/trials";
 
 const MUTANT = { id: "a", key: "0", file: "lib/quorum.ts", line: 1, original: "a > b", replacement: "a >= b" };
 const FAILURE = { failure: { name: "counts votes", tests: [1] } };
