@@ -1,14 +1,21 @@
 /** The command line and the report of `scripts/mutants`. */
 require("tsx/cjs");
+const { readFileSync } = require("node:fs");
+const { join } = require("node:path");
 const { parseArgs } = require("node:util");
-const { instrument, sampleOf } = require("./mutants");
-const { projectFiles, writeCopy } = require("./project-copy");
+const { PROJECT } = require("../embedded-aws/folders");
+const { sampleOf } = require("./mutants");
+const { COPY, projectFiles, writeCopy } = require("./project-copy");
+const { instrumentPython } = require("./python/instrumenter");
+const { pythonMutants } = require("./python/mutants");
 const { testFilesOf } = require("./test-files");
 const { Trials } = require("./trials");
+const { instrumentTypeScript } = require("./typescript");
 
 const USAGE = `Usage: scripts/mutants [OPTION...] SOURCE...
 
-Tries a sample of mutants in files or folders of lib and cli. A second run continues the first.
+Tries a sample of mutants in the TypeScript of lib and cli, and in the Python of programs.
+Each SOURCE is a file or a folder. A second run continues the first.
   --seed TEXT    selects the sample (default: 1)
   --count N      the size of the sample (default: 100)
   --only ID,ID   tries these mutants instead of a sample
@@ -38,7 +45,12 @@ async function main() {
     throw new Error(USAGE);
   }
 
-  const { files, mutants } = await instrument([...new Set(positionals.flatMap(sourcesIn))]);
+  const names = [...new Set(positionals.flatMap(sourcesIn))];
+  const pythonSources = read(names, ".py");
+  const python = await pythonMutants(pythonSources);
+  const typescript = await instrumentTypeScript(read(names, ".ts"), COPY);
+  const mutants = [...typescript.mutants, ...python];
+
   const sample = values.only?.split(",").map((id) => find(mutants, id)) ?? sampleOf(mutants, values.seed, Number(values.count));
   if (values.list) {
     console.log(sample.map(describe).join("\n"));
@@ -49,9 +61,12 @@ async function main() {
   if (values.again) {
     testFiles.forEach((file) => file.forget());
   }
-  writeCopy(files);
 
-  const trials = new Trials(mutants, testFiles, Number(values.seconds));
+  // Switches for all mutants would take the programs beyond their size limits.
+  const sampledPython = python.filter((mutant) => sample.includes(mutant));
+  writeCopy([...typescript.files, ...instrumentPython(pythonSources, sampledPython, COPY)]);
+
+  const trials = new Trials([...typescript.mutants, ...sampledPython], testFiles, Number(values.seconds));
   const counts = { killed: 0, survived: 0, unreached: 0, unclear: 0 };
   for (const mutant of sample) {
     const { status, detail } = await trials.judge(mutant);
@@ -65,11 +80,19 @@ async function main() {
 
 /** @type {(path: string) => string[]} */
 function sourcesIn(path) {
-  const sources = projectFiles(path).filter((file) => /^(lib|cli)\/.*\.ts$/.test(file));
+  const sources = projectFiles(path).filter((file) => /^(lib|cli)\/.*\.ts$|^programs\/.*\.py$/.test(file));
   if (sources.length === 0) {
-    throw new Error(`${path} has no TypeScript of lib or cli; name a file or a folder, such as cli/voters`);
+    throw new Error(
+      `${path} has no TypeScript of lib or cli, and no Python of programs; name a file or a folder, such as cli/voters`,
+    );
   }
   return sources;
+}
+
+/** @type {(names: string[], suffix: string) => import("./mutants").Source[]} */
+function read(names, suffix) {
+  const matching = names.filter((name) => name.endsWith(suffix));
+  return matching.map((name) => ({ name, content: readFileSync(join(PROJECT, name), "utf8") }));
 }
 
 /** @type {(mutants: import("./mutants").Mutant[], id: string) => import("./mutants").Mutant} */

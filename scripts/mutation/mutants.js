@@ -1,13 +1,8 @@
-/** Finds mutants with Stryker's instrumenter, which compiles each of them into its source as a switch. */
-const { execFileSync } = require("node:child_process");
+/** What the mutants of all languages share: their IDs, and the choice of a sample. */
 const { createHash } = require("node:crypto");
 const { existsSync, mkdirSync, readFileSync, writeFileSync } = require("node:fs");
 const { basename, dirname, join } = require("node:path");
-const { makeOnce, PROJECT, WORK } = require("../embedded-aws/folders");
-
-const PACKAGE = "@stryker-mutator/instrumenter";
-const VERSION = "9.0.1";
-const STRYKER = join(WORK, `stryker-${VERSION}`);
+const { WORK } = require("../embedded-aws/folders");
 
 /**
  * `id` stays the same if other lines change or the file moves. `key` is the name of the switch.
@@ -19,32 +14,18 @@ const STRYKER = join(WORK, `stryker-${VERSION}`);
 /** @type {(value: unknown) => string} */
 const digest = (value) => createHash("sha256").update(JSON.stringify(value)).digest("hex").slice(0, 10);
 
-/** @type {(names: string[]) => Promise<{ files: Source[], mutants: Mutant[] }>} */
-async function instrument(names) {
-  const sources = names.map((name) => ({ name, content: readFileSync(join(PROJECT, name), "utf8"), mutate: true }));
-  const cache = join(STRYKER, "results", `${digest(sources)}.json`);
-
+/** @type {<T>(inputs: unknown, compute: () => T | Promise<T>) => Promise<T>} Stores the result for later runs. */
+async function cached(inputs, compute) {
+  const cache = join(WORK, "mutants/found", `${digest(inputs)}.json`);
   if (!existsSync(cache)) {
-    const instrumenter = await loadInstrumenter();
-    const result = await instrumenter.instrument(sources, { plugins: null, excludedMutations: [], ignorers: [] });
+    const result = await compute();
     mkdirSync(dirname(cache), { recursive: true });
     writeFileSync(cache, JSON.stringify(result));
   }
-
-  const { files, mutants } = JSON.parse(readFileSync(cache, "utf8"));
-  return { files, mutants: withIds(mutants, sources) };
+  return JSON.parse(readFileSync(cache, "utf8"));
 }
 
-async function loadInstrumenter() {
-  makeOnce(STRYKER, (draft) => {
-    execFileSync("npm", ["install", "--prefix", draft, "--ignore-scripts", "--no-audit", `${PACKAGE}@${VERSION}`]);
-  });
-
-  const { Instrumenter } = await import(join(STRYKER, "node_modules", PACKAGE, "dist/src/index.js"));
-  return new Instrumenter({ debug() {}, info() {}, warn: console.warn, isDebugEnabled: () => false });
-}
-
-/** @type {(found: object[], sources: Source[]) => Mutant[]} */
+/** @type {(found: object[], sources: Source[]) => Mutant[]} `found` has the format of Stryker's instrumenter. */
 function withIds(found, sources) {
   const linesOf = new Map(sources.map(({ name, content }) => [name, content.split("\n")]));
   const oneLine = (text) => text.replace(/\s+/g, " ");
@@ -70,4 +51,4 @@ function sampleOf(mutants, seed, count) {
     .map(({ mutant }) => mutant);
 }
 
-module.exports = { digest, instrument, sampleOf };
+module.exports = { cached, digest, sampleOf, withIds };

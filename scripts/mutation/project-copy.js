@@ -28,9 +28,8 @@ function writeCopy(instrumented) {
     symlinkSync(join(PROJECT, name), join(COPY, name));
   }
 
-  const header = `require(${JSON.stringify(join(COPY, "scripts/mutation/switches.js"))}).follow(${JSON.stringify(COPY)});`;
   for (const { name, content } of instrumented) {
-    writeFileSync(join(COPY, name), `// @ts-nocheck\n${header}\n${content}`);
+    writeFileSync(join(COPY, name), content);
   }
 }
 

@@ -41,4 +41,4 @@ function takeHits(project) {
   return counts.flatMap(Object.entries);
 }
 
-module.exports = { activate, follow, takeHits };
+module.exports = { activate, ACTIVE, follow, HITS, takeHits };

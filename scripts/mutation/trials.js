@@ -23,7 +23,7 @@ class Trials {
    */
   constructor(mutants, testFiles, mostSeconds, newProcess = () => new JestProcess()) {
     this.mutants = mutants;
-    this.sources = [...new Set(mutants.map(({ file }) => file))];
+    this.sources = [...new Set(mutants.map(({ file }) => file))].filter((file) => file.endsWith(".ts"));
     this.testFiles = testFiles;
     this.mostSeconds = mostSeconds;
     this.shared = newProcess();

@@ -40,3 +40,9 @@ test("a sample depends on its seed, and not on the order of the sources", () => 
   expect(sampleOf([...mutants].reverse(), "1", 5).slice(0, 3)).toEqual(sampleOf(mutants, "1", 3));
   expect(sampleOf(mutants, "2", 3)).not.toEqual(sampleOf(mutants, "1", 3));
 });
+
+test("jest's process loads only the sources in TypeScript", () => {
+  const inPython = { ...MUTANT, id: "b", file: "programs/team/guard.py" };
+
+  expect(new Trials([MUTANT, inPython], [], 30, () => ({ run: jest.fn(), stop: jest.fn() })).sources).toEqual([MUTANT.file]);
+});
