@@ -1,0 +1,94 @@
+import base64
+import gzip
+import io
+import json
+import runpy
+from typing import Any
+from unittest import mock
+
+from program_case import ProgramCase
+from shop import SHARE, application_request, job_request
+
+from programs.team import release
+
+APPLICATION, JOB = {"id": "/shop/api", "seconds": 300}, {"id": "shop.report", "seconds": 300}
+COMMAND = {"action": "run-command", **APPLICATION, "command": ["migrate"], "suffix": "0123abcd"}
+PROGRAMS = ["deploy", "deploy_job", "remove_application", "remove_job", "run_command", "run_job"]
+
+
+class Serving(ProgramCase):
+    def setUp(self):
+        super().setUp()
+        self.programs = mock.Mock()
+        for name in PROGRAMS:
+            self.patch("programs.team.release." + name, getattr(self.programs, name))
+
+        self.differences: list[str] = []
+        self.patch("programs.team.release.definition_changes", lambda config, current, hide: self.differences)
+        self.patch("programs.team.release.MarathonResource.read", lambda resource: {})
+
+    def receive(self, request: Any) -> None:
+        encoded = base64.b64encode(gzip.compress(json.dumps(request).encode())).decode()
+        self.patch("sys.stdin", io.BytesIO(json.dumps({"share": SHARE, "request": encoded}).encode()))
+
+    def serve(self, request: Any) -> list[str]:
+        """The names of the programs that have run."""
+        self.programs.reset_mock()
+        self.receive(request)
+        release.serve_team()
+        return [name for name, _, _ in self.programs.mock_calls]
+
+    def test_passes_each_action_to_its_program(self):
+        self.assert_results(
+            self.serve,
+            [
+                (application_request(), ["deploy"]),
+                (job_request(), ["deploy_job"]),
+                ({"action": "remove-application", **APPLICATION, "retain": False}, ["remove_application"]),
+                ({"action": "remove-job", **JOB}, ["remove_job"]),
+            ],
+        )
+
+    def test_keeps_what_is_retained(self):
+        self.assertEqual(self.serve({"action": "remove-job", **JOB, "retain": True}), [])
+        self.assertEqual(self.printed(), ["keeping shop.report, because its removal policy is RETAIN"])
+
+    def test_a_run_prints_its_status_but_exits_only_with_0_or_1(self):
+        self.programs.run_job.return_value, self.programs.run_command.return_value = 0, 194
+        for request, status, code in [({"action": "run-job", **JOB}, 0, 0), (COMMAND, 194, 1)]:
+            with self.case(status):
+                with self.assertRaises(SystemExit) as ending:
+                    self.serve(request)
+                self.assertEqual((self.printed(), ending.exception.code), ([f"mesos-constructs: exit status {status}"], code))
+
+    def test_a_release_fails_if_marathon_ends_up_with_a_different_definition(self):
+        self.differences = ["cpus: 2 -> 1", "mem: 64 -> 32"]
+        message = "a different release has changed /shop/api meanwhile; apply again:\n  cpus: 2 -> 1\n  mem: 64 -> 32"
+        self.assert_fails(message, self.serve, application_request())
+
+    def test_a_probe_succeeds_only_on_a_machine_that_is_set_up(self):
+        with mock.patch("os.path.exists", lambda path: path == "/var/lib/mesos-constructs/health.json"):
+            self.assertEqual(self.serve({"action": "probe"}), [])
+
+        with mock.patch("os.path.exists", lambda path: False), self.assertRaises(SystemExit) as ending:
+            self.serve({"action": "probe"})
+        self.assertEqual(ending.exception.code, "mesos-constructs: this machine is not set up yet")
+
+    def test_a_refusal_names_the_construct_and_runs_nothing(self):
+        refused = "refused for the team shop: %s. Nothing has changed"
+        suffix = refused % "suffix must be eight hexadecimal digits"
+        for request, message in [
+            ({**COMMAND, "suffix": "", "path": "shop/Api"}, "[shop/Api] " + suffix),
+            ({**COMMAND, "suffix": "", "path": "a" * 301}, f"[{'a' * 300}] {suffix}"),
+            ({**COMMAND, "path": 1}, refused % "path must be a string without null characters"),
+            ([], refused % "the request must be an object"),
+            (10**20, refused % "the request must have no number with more than 20 digits"),
+        ]:
+            with self.case(message):
+                self.assert_fails(message, self.serve, request)
+                self.assertEqual(self.programs.mock_calls, [])
+
+    def test_the_script_serves_its_standard_input(self):
+        self.receive({"action": "remove-job", **JOB, "retain": True})
+        runpy.run_path(release.__file__, run_name="__main__")
+        self.assertEqual(self.printed(), ["keeping shop.report, because its removal policy is RETAIN"])
