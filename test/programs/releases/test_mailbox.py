@@ -79,7 +79,7 @@ class Exchange(ProgramCase):
         answer = {"releases": RELEASES}
         self.assert_results(
             self.exchange,
-            [({1: znode(answer, 6)}, (answer, 1)), ({1: znode(answer, 7)}, ({}, 1)), ({1: None}, ({}, 1)), ({}, ({}, 12))],
+            [({3: znode(answer, 6)}, (answer, 3)), ({1: znode(answer, 7)}, ({}, 1)), ({1: None}, ({}, 1)), ({}, ({}, 12))],
         )
 
     def test_does_not_wait_if_it_cannot_write_the_question(self):

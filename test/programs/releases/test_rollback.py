@@ -100,7 +100,8 @@ class Rollback(RollbackCase):
             with self.case(request):
                 resource = self.resource(kind, {0: state}, merges=merges)
                 self.answers[request] = (201, {})
-                roll_back(resource, {"id": IDS[kind], "version": OLD})
+                [line] = roll_back(resource, {"id": IDS[kind], "version": OLD})
+                self.assertEqual(line, HEALTHY[0].replace("/web", IDS[kind]))
                 self.assertEqual(self.writes, [(request, body)])
 
     def test_announces_itself_once_and_repeats_a_lost_request(self):

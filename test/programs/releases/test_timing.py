@@ -87,7 +87,7 @@ class Watching(ProgramCase):
         self.assert_results(
             lambda state: healthy_since(state) - START,
             [
-                ({"tasks": [task("a", started=-50), task("b", started=-31)]}, -31),
+                ({"tasks": [task("a", started=-31), task("b", started=-50)]}, -31),
                 ({"tasks": [task("a", started=-50, healthCheckResults=passed)]}, -20),
                 ({"tasks": [task("a", started=-50), task("b", started=-5, state="TASK_KILLING")]}, -50),
                 ({"tasks": [{"startedAt": stamp(-50)}]}, -50),

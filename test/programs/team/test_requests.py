@@ -1,5 +1,6 @@
 import base64
 import gzip
+import zlib
 
 from program_case import ProgramCase
 from shop import SCHEDULE, SHARE, GuardCase, application_request, job_request, refusal_of
@@ -55,7 +56,7 @@ class Decoding(ProgramCase):
         )
 
     def test_refuses_other_encodings(self):
-        for text in ("e30=", "a", encoded("{"), encoded("[" * 5000)):
+        for text in ("e30=", "a", base64.b64encode(zlib.compress(b"{}")).decode(), encoded("{"), encoded("[" * 5000)):
             self.assertEqual(decoding_refusal(text), "the request must be JSON of at most 10 levels, after gzip and base64")
 
 
