@@ -7,7 +7,7 @@ const MOST_MEMORY = 1.5 * 2 ** 30;
 
 /**
  * A test is its position in its file. A request without `tests` runs all of them, and records what they reach. `sources`
- * are the TypeScript files with switches.
+ * are the TypeScript files with switches, except entry points.
  *
  * @typedef {{ file: string, sources: string[], tests?: number[], key?: string, hitLimit?: number }} Request
  *

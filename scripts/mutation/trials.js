@@ -14,6 +14,9 @@ const UNKNOWN_SECONDS = 8;
  * @typedef {{ status: "killed" | "survived" | "unreached" | "unclear", detail?: string, seconds?: number }} Outcome
  */
 
+/** @type {(file: string) => boolean} Loading an entry point would run its program. */
+const canBeLoaded = (file) => file.endsWith(".ts") && !file.endsWith("/main.ts");
+
 class Trials {
   /**
    * @param {Mutant[]} mutants all that the copy has
@@ -23,7 +26,7 @@ class Trials {
    */
   constructor(mutants, testFiles, mostSeconds, newProcess = () => new JestProcess()) {
     this.mutants = mutants;
-    this.sources = [...new Set(mutants.map(({ file }) => file))].filter((file) => file.endsWith(".ts"));
+    this.sources = [...new Set(mutants.map(({ file }) => file))].filter(canBeLoaded);
     this.testFiles = testFiles;
     this.mostSeconds = mostSeconds;
     this.shared = newProcess();

@@ -41,8 +41,8 @@ test("a sample depends on its seed, and not on the order of the sources", () => 
   expect(sampleOf(mutants, "2", 3)).not.toEqual(sampleOf(mutants, "1", 3));
 });
 
-test("jest's process loads only the sources in TypeScript", () => {
-  const inPython = { ...MUTANT, id: "b", file: "programs/team/guard.py" };
+test("jest's process loads neither Python nor an entry point", () => {
+  const others = ["programs/team/guard.py", "cli/deploy-script/main.ts"].map((file) => ({ ...MUTANT, id: file, file }));
 
-  expect(new Trials([MUTANT, inPython], [], 30, () => ({ run: jest.fn(), stop: jest.fn() })).sources).toEqual([MUTANT.file]);
+  expect(new Trials([MUTANT, ...others], [], 30, () => ({ run: jest.fn(), stop: jest.fn() })).sources).toEqual([MUTANT.file]);
 });
