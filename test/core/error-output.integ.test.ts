@@ -10,10 +10,14 @@ function run(code: string): { status: number | null; stderr: string } {
   const folder = mkdtempSync(join(tmpdir(), "app-"));
   const modules = [join(ROOT, "lib"), join(ROOT, "test/support/cluster")].map((path) => `require(${JSON.stringify(path)})`);
   writeFileSync(join(folder, "main.js"), `Object.assign(globalThis, ${modules.join(", ")}); const stack = newStack();\n${code}`);
-  const { status, stderr } = spawnSync(process.execPath, ["--require=tsx/cjs", join(folder, "main.js")], {
-    cwd: ROOT,
-    encoding: "utf8",
-  });
+  const { status, stderr } = spawnSync(
+    process.execPath,
+    ["--require=./scripts/test-runner/require-typescript", join(folder, "main.js")],
+    {
+      cwd: ROOT,
+      encoding: "utf8",
+    },
+  );
   rmSync(folder, { recursive: true });
   return { status, stderr };
 }

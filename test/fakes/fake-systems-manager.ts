@@ -49,7 +49,7 @@ if [ "$(printf %s "$parameters" | wc -c)" -gt 64000 ]; then
   exit 254
 fi
 given() {
-  printf %s "$parameters" | python3 -c "import json, sys; print(json.load(sys.stdin)['$1'][0])"
+  printf %s "$parameters" | python3 -S -c "import json, sys; print(json.load(sys.stdin)['$1'][0])"
 }
 echo "at $instance for $(given executionTimeout)" >> "$dir/log"
 ran=$dir/command-$$

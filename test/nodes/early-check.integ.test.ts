@@ -22,7 +22,7 @@ import { newNetwork, newStack, Synthesized } from "../support/cluster";
 import { asCommandsRead } from "../support/reference/examples";
 import { EXAMPLES } from "../support/scenarios/examples";
 import { newHosts } from "../support/stacks/hosts";
-import { dependenciesOf } from "../support/terraform/cycles";
+import { dependenciesIn, dependenciesOf } from "../support/terraform/cycles";
 
 const checkOf = (stack: TerraformStack) => Synthesized.of(stack).json.resource?.terraform_data?.[EARLY_CHECK_NAME];
 
@@ -46,9 +46,9 @@ function billedAddresses(read: Stack): string[] {
 }
 
 /** Terraform postpones a lookup with conditions, or one that waits for a local, if anything before it has a pending change. */
-function postponedLookups(stack: TerraformStack): string[] {
-  const before = dependenciesOf(stack);
-  return blocksOf(Synthesized.of(stack).json.data, "data.")
+function postponedLookups(json: Stack["json"]): string[] {
+  const before = dependenciesIn(json);
+  return blocksOf(json.data, "data.")
     .filter(({ block }) => block.lifecycle !== undefined || /\blocal\./.test(String(block.depends_on)))
     .map(({ address }) => address)
     .filter((address) => before(address).includes(EARLY_CHECK_ADDRESS));
@@ -59,13 +59,14 @@ const ON_AWS = Object.keys(EXAMPLES).filter((name) => name !== "book-cluster-b")
 
 describe.each(ON_AWS)("the example %s", (name) => {
   let stack: TerraformStack;
+  let read: Stack;
   beforeAll(() => {
     stack = EXAMPLES[name]();
+    read = asCommandsRead(stack);
   });
 
   test("creates nothing that is billed, and runs no step, before the early check", () => {
-    const read = asCommandsRead(stack);
-    const before = dependenciesOf(stack);
+    const before = dependenciesIn(read.json);
     const startsSomething = ({ provisioner }: Record<string, unknown>) =>
       ((provisioner ?? []) as object[]).flatMap(Object.values).some(({ when }) => when !== "destroy");
     const steps = blocksOf(read.json.resource).flatMap(({ address, block }) => (startsSomething(block) ? address : []));
@@ -83,7 +84,7 @@ describe.each(ON_AWS)("the example %s", (name) => {
   });
 
   test("postpones no lookup when a deployed stack gets the check", () => {
-    expect(postponedLookups(stack)).toEqual([]);
+    expect(postponedLookups(read.json)).toEqual([]);
   });
 });
 
@@ -95,8 +96,9 @@ test("the lookup of shared PTR records is not postponed", () => {
   const security = ClusterSecurity.closed({ parameters: "/mesos" });
   const masters = new MesosMasters(stack, "Masters", { zooKeeper, security });
   new MesosAgentPool(stack, "Agents", { masters, scaling: AgentScaling.between(1, 2) });
-  expect(Synthesized.of(stack).json.data.aws_route53_records).toBeDefined();
-  expect(postponedLookups(stack)).toEqual([]);
+  const { json } = Synthesized.of(stack);
+  expect(json.data.aws_route53_records).toBeDefined();
+  expect(postponedLookups(json)).toEqual([]);
 });
 
 test("a build into the user's bucket waits, and the user's own resources do not", () => {

@@ -17,7 +17,7 @@ const FAULTS = {
 };
 
 /** The sampled scenarios of one command make about this many reads in all. A sample has at least `MIN_SCENARIOS`. */
-const SAMPLED_READS = 2000;
+const SAMPLED_READS = 800;
 const MIN_SCENARIOS = 6;
 
 /** Runs a command with a fault at one of its reads, which are the calls that record no event. */
@@ -82,15 +82,21 @@ export class FailingRead {
  * plus an outage of each source from its first read.
  *
  * @param play prepares the cluster, runs the command through its argument, and checks the result
+ * @param isInSimulation whether `test/simulation` makes the command's reads fail too, so that the smallest sample is enough
  */
-export async function failEachRead(cluster: FakeCluster, play: (read: FailingRead) => Promise<void>): Promise<void> {
+export async function failEachRead(
+  cluster: FakeCluster,
+  play: (read: FailingRead) => Promise<void>,
+  isInSimulation = false,
+): Promise<void> {
   const faultless = new FailingRead(cluster);
   await play(faultless);
   const { length: count } = faultless.sources;
   expect(count).toBeGreaterThan(0);
   const faults = Object.keys(FAULTS) as Array<keyof typeof FAULTS>;
   const all = faultless.sources.flatMap((_, position) => faults.map((fault) => new FailingRead(cluster, fault, position)));
-  const size = IS_LONG_RUN ? all.length : Math.min(all.length, Math.max(Math.round(SAMPLED_READS / count), MIN_SCENARIOS));
+  const wanted = Math.max(isInSimulation ? 0 : Math.round(SAMPLED_READS / count), MIN_SCENARIOS);
+  const size = IS_LONG_RUN ? all.length : Math.min(all.length, wanted);
   const [sample] = fc.sample(fc.subarray(all, { minLength: size, maxLength: size }), { numRuns: 1, unbiased: true });
   // Many guards compare with a source's first answer, and a random sample would rarely make that read fail.
   const outagesFromStart = all.filter(

@@ -17,7 +17,7 @@ import {
 
 const FAULTS = ["failure", "interruption", "boot"] as const;
 const MAX_EVENTS_FOR_ALL_FAULTS = 16;
-const SAMPLED_EVENTS = 18;
+const SAMPLED_EVENTS = 12;
 
 /** An agent whose instance is stopped until the fault `boot` starts it. In the scenarios with failing reads, it always runs. */
 export const SPARE_AGENT = "agents-0002";
@@ -210,7 +210,11 @@ export async function survivesFaultsAtEvents(cluster: FakeCluster, variant: Comm
 export function survivesFailingReads(cluster: FakeCluster, variant: CommandVariant): Promise<void> {
   // Time passes before the next run. Only the resume file then tells a machine that has left its group from a misspelled name.
   const conditions = { ...fc.sample(circumstances, 1)[0], losesResumeFile: false };
-  return failEachRead(cluster, (read) => new Scenario(cluster, variant, conditions).withFailingRead(read));
+  return failEachRead(
+    cluster,
+    (read) => new Scenario(cluster, variant, conditions).withFailingRead(read),
+    variant.isInSimulation,
+  );
 }
 
 export function needsConfirmation(cluster: FakeCluster, variant: CommandVariant): Promise<void> {

@@ -9,12 +9,17 @@ const ADDRESS = /(?<![\w.-])(?:data\.)?[a-z][a-z0-9_]*\.[\w-]+/g;
  * references in arguments and provisioners.
  */
 export function cycleIn(stack: TerraformStack): string[] | undefined {
-  return circle(graphOf(stack));
+  return circle(graphOf(Synthesized.of(stack).json));
 }
 
 /** Returns a function that lists everything that Terraform creates before an address, and destroys after it. */
 export function dependenciesOf(stack: TerraformStack): (address: string) => string[] {
-  const graph = graphOf(stack);
+  return dependenciesIn(Synthesized.of(stack).json);
+}
+
+/** Like `dependenciesOf()`, for a stack that is already synthesized. */
+export function dependenciesIn(json: object): (address: string) => string[] {
+  const graph = graphOf(json);
   return (address) => {
     const found = new Set(graph.get(address));
     found.forEach((each) => graph.get(each)?.forEach((next) => found.add(next)));
@@ -22,8 +27,8 @@ export function dependenciesOf(stack: TerraformStack): (address: string) => stri
   };
 }
 
-function graphOf(stack: TerraformStack): Map<string, string[]> {
-  const { resource = {}, data = {}, locals = {} } = Synthesized.of(stack).json as unknown as Record<string, Blocks>;
+function graphOf(json: object): Map<string, string[]> {
+  const { resource = {}, data = {}, locals = {} } = json as Record<string, Blocks>;
   const blocks = new Map<string, unknown>([
     ...addresses(resource, ""),
     ...addresses(data, "data."),

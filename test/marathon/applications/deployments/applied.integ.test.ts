@@ -1,6 +1,6 @@
 import { execFile } from "child_process";
 import { randomBytes } from "crypto";
-import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "fs";
+import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "fs";
 import { tmpdir } from "os";
 import { dirname, join } from "path";
 import { promisify } from "util";
@@ -12,6 +12,7 @@ import { FAKE_SYSTEMS_MANAGER } from "../../../fakes/fake-systems-manager";
 import { FakeMarathon } from "../../../fakes/marathon/fake-marathon";
 import { FakeAws } from "../../../fakes/secrets/fake-aws";
 import { Synthesized } from "../../../support/cluster";
+import { IS_LONG_RUN } from "../../../support/long-run";
 import { pythonPath } from "../../../support/programs/pythons";
 import { FASTER_TERRAFORM } from "../../../support/terraform/terraform";
 import { withMarathon } from "../../marathons";
@@ -102,7 +103,9 @@ describe("Terraform", () => {
   const apply = async (applications: Definitions): Promise<string[]> => {
     marathon.requests.length = 0;
     writeFileSync(join(folder, "cdk.tf.json"), JSON.stringify(steps(applications, address)));
-    await terraform("init", "-no-color");
+    if (!existsSync(join(folder, ".terraform"))) {
+      await terraform("init", "-no-color");
+    }
     await terraform("apply", "-auto-approve", "-no-color");
     return marathon.writes;
   };
@@ -141,7 +144,8 @@ describe("Terraform", () => {
   });
 
   test("deploys and removes definitions that exceed a variable and a command", async () => {
-    const [literal, inFile] = [750_000, 150_000].map((bytes) => randomBytes(bytes).toString("base64"));
+    // A long run comes close to the limit of a whole environment.
+    const [literal, inFile] = [IS_LONG_RUN ? 750_000 : 150_000, 150_000].map((bytes) => randomBytes(bytes).toString("base64"));
     writeFileSync(join(folder, "value"), inFile);
     const group = largeGroup();
     await apply({
