@@ -194,6 +194,12 @@ function specsOn(n: number, cluster: Cluster): DaemonSpec[] {
   });
 }
 
+/** An agent needs the file that `jwt_secret_key` names. Without it, `adopt` must assume that the value is the key itself. */
+function keyFilesOf({ agent }: Cluster): Record<string, string> {
+  const paths = [agent.shared, agent.ofOne].flatMap((flags) => flags.jwt_secret_key ?? []);
+  return Object.fromEntries(paths.map((path) => [path, `${SECRET}-for-tokens`]));
+}
+
 /** What a text means to the daemon, whatever its unit or spelling. */
 function meaning(row: Row | undefined, name: string, value = "(missing)"): unknown {
   if (/^\d/.test(value) && (row?.type === "duration" || row?.type === "bytes")) {
@@ -246,6 +252,9 @@ function settingsIn(
   ];
 }
 
+/** The library sets its own `RestartSec`. It passes options as variables, and Marathon ignores those that start with `MARATHON_APP`. */
+const NOT_KEPT = ["RestartSec", "app_info_module_execution_context_size"];
+
 const folder = temporaryFolder();
 
 test.each(fc.sample(CLUSTERS, ROUNDS).map((cluster, round) => ({ cluster, round })))(
@@ -255,6 +264,7 @@ test.each(fc.sample(CLUSTERS, ROUNDS).map((cluster, round) => ({ cluster, round 
       emptyMachine(join(folder, `${round}/node-${n}`), `10.0.0.${n}`).write({
         [`${cluster.dataDir}/myid`]: `${n}\n`,
         "/etc/mesos/credentials": `operator ${PASSWORDS[2]}\n`,
+        ...keyFilesOf(cluster),
       }),
     );
     machines.forEach((machine, index) => specsOn(index + 1, cluster).forEach((spec) => addDaemon(machine, spec)));
@@ -278,7 +288,7 @@ test.each(fc.sample(CLUSTERS, ROUNDS).map((cluster, round) => ({ cluster, round 
     expect(changed.filter(({ name }) => !new RegExp(`(?<!\\w)${name}=[^]*?( is dropped| becomes )`).test(changes))).toEqual([]);
     // A project that reported everything would satisfy the rule too. Only a password that its file escapes can lack a source.
     const isHard = (value: unknown) => /Sesame("|\$)/.test(String(value)) || JSON.stringify(value).includes(`{"DB_PASSWORD"`);
-    expect(changed.filter(({ name, before }) => name !== "RestartSec" && !isHard(before))).toEqual([]);
+    expect(changed.filter(({ name, before }) => !NOT_KEPT.includes(name) && !isHard(before))).toEqual([]);
   },
   120_000,
 );
