@@ -10,6 +10,7 @@ type Values = Record<string, unknown>;
 
 /** The inputs of steps that users choose, with their names in a snapshot. All other inputs count toward a checksum. */
 const OPTIONS = new Map([
+  ["architecture", "architecture"],
   ["batchSize", "batch size"],
   ["drains", "drains agents"],
   ["grace", "grace period in seconds"],

@@ -52,6 +52,9 @@ function variablesOf(environment: object | string): object {
   return script === undefined ? { variables: environment } : { variables, SCRIPT: `\${${script}}` };
 }
 
+/** The check of an existing host's platform. For an instance, the type already shows the architecture. */
+const ARM_HOST = /^PROCESSOR=aarch64\nPLATFORM_FIX=.*\bhost'$/m;
+
 /**
  * Returns `undefined` for a string that says nothing about the cluster.
  *
@@ -60,7 +63,8 @@ function variablesOf(environment: object | string): object {
 function optionsIn(text: string, asJson: string): unknown {
   // The rest of an update's script installs what `SynthesizedMachine` shows.
   if (/^first_boot$/m.test(text)) {
-    return { healthSeconds: Number(/HEALTH_SECONDS:?=(\d+)/.exec(text)?.[1]) };
+    const healthSeconds = Number(/HEALTH_SECONDS:?=(\d+)/.exec(text)?.[1]);
+    return ARM_HOST.test(text) ? { healthSeconds, architecture: "arm64" } : { healthSeconds };
   }
   // The request for the instance of a build becomes JSON only when Terraform adds its tags.
   const [, instanceType] = /^\{"InstanceType":"([\w.-]+)"/.exec(text) ?? [];
