@@ -13,10 +13,16 @@ const SAMPLE_SIZE = 30;
 /** Hundreds of flags end in the same few files, and would crowd the others out of a sample. */
 const FLAGS = /\.(flags|acls|libprocess)\.|Service\.options\./;
 
+/**
+ * On existing hosts, a secret's key changes only the digest of the services that read the secret, which no snapshot shows. Without
+ * the key, that digest would change in deployed stacks, and repeat their updates.
+ */
+const ONLY_IN_A_DIGEST = /\.adoptedSettings\b.*\.kmsKeyArn$/;
+
 const PLACES = new Map(allPlaces().map((place) => [place.label, place]));
 
 test("a property that changes the stack changes the snapshot", () => {
-  const all = [...PLACES.keys()];
+  const all = [...PLACES.keys()].filter((label) => !ONLY_IN_A_DIGEST.test(label));
   const sample = (labels: string[], size: number) => fc.subarray(labels, { minLength: size, maxLength: size });
   const chosen =
     PROPERTIES === undefined
