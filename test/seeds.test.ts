@@ -17,7 +17,7 @@ test.each(["new", "1.5", "1-100", "4294967296"])("SEED=%s is an error", (text) =
 });
 
 test("the summary says how to repeat a run whose seed is not the fixed one", () => {
-  expect(howToRepeat(7)).toEqual([expect.stringContaining("SEED=7 npx jest")]);
+  expect(howToRepeat(7)).toEqual([expect.stringContaining("SEED=7 scripts/test")]);
   expect(howToRepeat(seedOf(undefined))).toEqual([]);
 });
 

@@ -13,5 +13,6 @@ packages+=("${engine[@]}")
 if states=$(dpkg-query -W -f '${db:Status-Status}\n' "${packages[@]}" 2> /dev/null) && ! grep -qvx installed <<< "$states"; then
   exit 0
 fi
+echo "Installing Debian packages" >&2
 apt-get update -qq
 apt-get install -qq -y --no-install-recommends -o DPkg::Lock::Timeout=300 "${packages[@]}" > /dev/null

@@ -16,8 +16,8 @@ import { terraformEnvironment } from "../embedded-aws/terraform-environment";
 interface SetUpOptions {
   /** Whether all suites of the level run. */
   readonly isWhole: boolean;
-  /** Whether the user has allowed changes outside of the clone. */
-  readonly installsPackages: boolean;
+  /** Whether the run has `--ci` or `--all`, and a level above `quick`. */
+  readonly isAboveQuick: boolean;
 }
 
 interface Tools {
@@ -26,21 +26,23 @@ interface Tools {
 }
 
 /** Installs what most tests need, so that one line reports a failure instead of every test. Tests install the rest on first use. */
-export async function setUpTools({ isWhole, installsPackages }: SetUpOptions): Promise<Tools> {
+export async function setUpTools({ isWhole, isAboveQuick }: SetUpOptions): Promise<Tools> {
   if (spawnSync("openssl", ["version"]).status !== 0) {
     throw new SetupError("openssl is not installed; install it with your package manager");
   }
   // Synthesis asks this program for its version.
   process.env.TERRAFORM_BINARY_NAME = terraformProgram().command;
   bypassPythonWrapper();
-  if (!installsPackages) {
+  if (!isAboveQuick) {
     return { machineImages: async () => undefined };
   }
 
-  announce(`Installing Debian packages${isWhole ? ", and building the library and the machines' file system" : ""}`);
+  if (isWhole) {
+    announce("Building the library and the machines' file system");
+  }
   // Each of these uses one core. Otherwise, the first tests would all wait for them.
-  const packages = inBackground("scripts/setup/debian-packages.sh");
   const library = isWhole ? inBackground("node scripts/packaging/prepare.js") : undefined;
+  const images = isWhole ? inBackground("node --require tsx/cjs scripts/setup/machine-images.ts") : undefined;
   terraformEnvironment();
   pythonWithMoto();
   // The Python of CentOS 7.
@@ -51,8 +53,6 @@ export async function setUpTools({ isWhole, installsPackages }: SetUpOptions): P
     [OLDEST_NODE, README_NODE, NEWEST_NODE].forEach((version) => nodeProgram(version));
     providerFolder();
   }
-  await packages();
-  const images = isWhole ? inBackground("node --require tsx/cjs scripts/setup/machine-images.ts") : undefined;
   // The build writes a file of lib, which tests read.
   await library?.();
   return { machineImages: async () => images?.() };

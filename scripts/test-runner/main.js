@@ -28,16 +28,18 @@ async function main() {
   const run = new TestRun(join(__dirname, "../.."));
   const seed = seedOf(process.env.SEED, values.all === true);
   process.env.SEED = String(seed);
-  const installsPackages = (values.all === true || values.ci === true) && stages.some(({ level }) => level !== "quick");
-  const { machineImages } = await setUpTools({ isWhole: positionals.length === 0, installsPackages });
+  const firstAboveQuick = stages.find(({ level }) => level !== "quick")?.level;
+  const isAboveQuick = (values.all === true || values.ci === true) && firstAboveQuick !== undefined;
+  const { machineImages } = await setUpTools({ isWhole: positionals.length === 0, isAboveQuick });
   const ends = [];
   clearCpuLog();
   for (const { level, files } of stages) {
-    if (level !== "quick") {
-      await machineImages();
+    if (level === firstAboveQuick) {
+      await machineImages().catch(({ message }) => run.fail("the machines' images", message));
     }
-    // With --all, the other levels test the library, and measure it, in the installed Node.js.
-    run.node = values.all === true && level !== "ci" ? process.execPath : fastestNode();
+    // The top level tests the library, and measures it, in the installed Node.js.
+    const usesInstalledNode = level === "full" || (level === "quick" && values.all === true);
+    run.node = usesInstalledNode ? process.execPath : fastestNode();
     const args = [
       `--selectProjects=${level}`,
       `--maxWorkers=${availableParallelism() * WORKERS_PER_CORE[level]}`,

@@ -24,7 +24,7 @@ function seedOf(chosen, triesNew = false) {
 
 /** @type {(seed: number) => string[]} The summary's line about the seed. The fixed seed needs none. */
 function howToRepeat(seed) {
-  return seed === FIXED_SEED ? [] : [`The seed was ${seed}. To repeat a failure: SEED=${seed} npx jest FILE`];
+  return seed === FIXED_SEED ? [] : [`The seed was ${seed}. To repeat a failure: SEED=${seed} scripts/test --all SUITE`];
 }
 
 module.exports = { howToRepeat, seedOf };

@@ -62,6 +62,16 @@ class TestRun {
     }
   }
 
+  /**
+   * Records a failure outside of jest.
+   *
+   * @param {string} name
+   * @param {string} reason
+   */
+  fail(name, reason) {
+    this.#results.push({ name, passed: 0, failures: [`FAILED ${name}: ${reason}`], skipped: [] });
+  }
+
   /** @returns {{ passed: number, failed: number, skipped: number, lines: string[] }} counts, and a line per skip, retry, or failure */
   get summary() {
     const failures = this.#results.flatMap((result) => result.failures);

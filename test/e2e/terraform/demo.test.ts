@@ -15,7 +15,8 @@ describeWithTerraform("the demo", () => {
 
     expect(result).toEqual({ status: 0, errors: [] });
     expect(log).toContain("Apply complete!");
-    expect(log.match(/.*\bWarning\b.*/gi)).toBeNull();
+    // Providers from a local mirror have checksums only for this platform.
+    expect(log.match(/\bWarning: (?!Incomplete lock file).*/g)).toBeNull();
 
     expect(output).toMatch(/ZooKeeperEnsemble .* prod-master-1, prod-master-2, prod-master-3\n/);
     expect(output).toMatch(/JenkinsMesos .* prod-jenkins-1\n/);
