@@ -8,7 +8,7 @@ const AGAINST_THE_LAYERS = [
   ["lib/network/new.ts", "../nodes/node-group"],
   ["lib/nodes/new.ts", "../zookeeper/zookeeper-ensemble"],
   ["lib/zookeeper/new.ts", "../mesos/masters/mesos-masters"],
-  ["lib/packages/new.ts", "../network/port"],
+  ["lib/packages/new.ts", "../network/cluster-network"],
   ["lib/zookeeper/new.ts", "../cloud-init/render"],
   ["lib/traefik/new.ts", "../monitoring/mesos-metrics"],
   ["lib/core/new.ts", "../../cli/failure"],
