@@ -13,11 +13,11 @@ test.each([0, 7, -7])("SEED=%i selects the seed of each kind of run", (seed) => 
 });
 
 test.each(["new", "1.5", "1-100", "4294967296"])("SEED=%s is an error", (text) => {
-  expect(() => seedOf(text)).toThrow(`SEED must be a whole number of 32 bits, got "${text}"`);
+  expect(() => seedOf(text)).toThrow(`SEED must be a whole number from -2147483647 to 2147483647, got "${text}"`);
 });
 
 test("the summary says how to repeat a run whose seed is not the fixed one", () => {
-  expect(howToRepeat(7)).toEqual([expect.stringContaining("SEED=7 scripts/test")]);
+  expect(howToRepeat(7)).toEqual([expect.stringContaining("the same command with SEED=7")]);
   expect(howToRepeat(seedOf(undefined))).toEqual([]);
 });
 

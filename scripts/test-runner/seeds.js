@@ -17,14 +17,14 @@ function seedOf(chosen, triesNew = false) {
     return triesNew ? randomInt(MAX_SEED) : FIXED_SEED;
   }
   if (!/^-?\d+$/.test(chosen) || Math.abs(Number(chosen)) > MAX_SEED) {
-    throw new Error(`SEED must be a whole number of 32 bits, got "${chosen}"; use a value such as SEED=7`);
+    throw new Error(`SEED must be a whole number from -${MAX_SEED} to ${MAX_SEED}, got "${chosen}"; use a value such as SEED=7`);
   }
   return Number(chosen);
 }
 
 /** @type {(seed: number) => string[]} The summary's line about the seed. The fixed seed needs none. */
 function howToRepeat(seed) {
-  return seed === FIXED_SEED ? [] : [`The seed was ${seed}. To repeat a failure: SEED=${seed} scripts/test --all SUITE`];
+  return seed === FIXED_SEED ? [] : [`The seed was ${seed}. To repeat a failure, run the same command with SEED=${seed}`];
 }
 
 module.exports = { howToRepeat, seedOf };
