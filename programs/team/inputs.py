@@ -62,5 +62,6 @@ def program_input(share, asked):
             decided={asked["id"]: framework["decided"]},
             addresses={asked["id"]: asked.get("addresses", [])},
             autoscaled=[asked["id"]] if asked.get("autoscaled") else [],
+            isOfTeam=True,
         )
     return built

@@ -19,6 +19,7 @@ class Inputs(ProgramCase):
             "decided": {"/shop/api": ["cpus"]},
             "addresses": {"/shop/api": ["https://shop.corp"]},
             "autoscaled": ["/shop/api"],
+            "isOfTeam": True,
         }
         self.assertEqual(program_input(SHARE, request), {**copied, **MARATHON, **added})
 
