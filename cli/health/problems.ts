@@ -51,9 +51,6 @@ export interface ListedProblem extends Pick<Problem, "severity" | "what"> {
   readonly next: string;
 }
 
-/** The default `timeout` of a deployment. */
-const STUCK_MINUTES = 5;
-
 /** Mesos' words for a leader that refuses all writes, which programs/update/checks/mesos_health.py reports. */
 const CANNOT_WRITE = "Registrar aborting";
 
@@ -328,12 +325,12 @@ function serviceProblems(health: ClusterHealth): Problem[] {
         answer.nodes.machines.find(({ fqdn, address }) => [fqdn, address].includes(host)) ?? (answer.from as ClusterMachine);
       const inLog = (id: string) => log(leader, `${service} | grep ${id}`);
       return [
-        ...deployments.map(({ first, count, minutes }) => {
+        ...deployments.map(({ first, count, minutes, isStuck }) => {
           const subject = `deployment of ${first}${count > 1 ? ` and ${count - 1} more` : ""}`;
           const goBack = () => `to go back, deploy the last good definition; for the cause, run ${inLog(first)()}`;
-          return minutes < STUCK_MINUTES
-            ? warning(subject, "is running", () => health.cluster.command("status --wait"))
-            : failed(subject, `has not finished after ${minutes} minutes`, goBack, "application");
+          return isStuck
+            ? failed(subject, `has not finished after ${minutes} minutes`, goBack, "application")
+            : warning(subject, "is running", () => health.cluster.command("status --wait"));
         }),
         ...(releasing.length === 0
           ? []

@@ -160,7 +160,13 @@ export interface MarathonReport {
   /** The IDs of the applications and pods in an unfinished release, whose old instances an election would kill. */
   readonly releasing?: readonly string[];
   /** The oldest running deployments, each with the first of its applications and pods, and their number. */
-  readonly deployments?: ReadonlyArray<{ readonly first: string; readonly count: number; readonly minutes: number }>;
+  readonly deployments?: ReadonlyArray<{
+    readonly first: string;
+    readonly count: number;
+    readonly minutes: number;
+    /** Whether it has made no progress for as long as a release waits. */
+    readonly isStuck: boolean;
+  }>;
 }
 
 export interface ReleasesReport {

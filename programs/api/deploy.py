@@ -4,25 +4,27 @@ An unchanged definition is a no-op.
 """
 
 import functools
-from typing import List, Optional
+from typing import Dict, List, Optional
 
 from programs.api.aliases import Json
 from programs.api.definitions.comparison import format_value, normalize, without_empty
-from programs.api.releases.deployment_status import Progress, log_addresses, statuses
+from programs.api.releases.deployment_status import Progress, definition_in, log_addresses, statuses
 from programs.api.frameworks.marathon_client import MarathonResource
 from programs.api.definitions.marathon_comparison import (
     UNORDERED_LISTS,
     autoscaled_counts,
     comparable,
     definition_changes,
+    parts_of,
     rules_of,
     wanted_definition,
 )
-from programs.api.frameworks.marathon_counts import instance_counts, restarts_pod
+from programs.api.frameworks.marathon_counts import restarts_pod
 from programs.api.frameworks.marathon_leader import Leader
 from programs.api.volumes.marathon_volumes import dropped_owners, require_consent
 from programs.api.releases.rollback import roll_back, working_version
 from programs.api.frameworks.step import Step, log, read_input
+from programs.shared.marathon_health import Blame, instance_counts, watch_seconds
 
 ELECTION_RISK = "Until it ends, an election of Marathon, the masters, or ZooKeeper can make Marathon kill the old instances"
 
@@ -56,24 +58,41 @@ def must_finish(config, current, deployment):
     return comparable(config, dict(current, scaling={})) == comparable(config, dict(definition, scaling={}))
 
 
+def blames_for(resource, current):
+    # type: (MarathonResource, Optional[Json]) -> Dict[str, Blame]
+    """For each application or pod that the release leaves unchanged, or only scales. `current` is from before the release."""
+    config, before = resource.step.config, definition_in(resource, current)
+    if before is None:
+        return {}
+
+    wanted = wanted_definition(config, before)
+    old, new, parts = comparable(config, before), comparable(config, wanted), parts_of(config, wanted)
+    blames = {}
+    for app in statuses(resource, current):
+        name, unscaled = app["id"], {"instances": 0, "scaling": {}}
+        if name in new and dict(old[name], **unscaled) == dict(new[name], **unscaled):
+            added = parts[name].get("scaling", parts[name]).get("instances", 1) - app["instances"]
+            blames[name] = Blame(watch_seconds(config["seconds"]), app, max(0, added))
+    return blames
+
+
 def start_deployment(resource):
-    # type: (MarathonResource) -> bool
-    """Returns whether the definition differed."""
+    # type: (MarathonResource) -> Optional[Dict[str, Blame]]
+    """Returns the result of `blames_for()`, or None if the definition did not differ."""
     step = resource.step
-    config, leader, differed = step.config, Leader(resource), False
+    config, leader, blames = step.config, Leader(resource), None
     while True:
-        current = resource.read()
-        if current and resource.kind == "pods":
-            current = current["spec"]
+        status = resource.read()
+        current = definition_in(resource, status)
         for name, count in sorted(autoscaled_counts(config, current).items()):
             step.log_once("%s is autoscaled, and keeps instances: %d" % (name, count))
         lines = definition_changes(config, current, step.hide)
         if not lines:
             log("%s is up to date" % resource.id)
-            return differed
+            return blames
         if leader.had_to_wait():
             continue
-        differed = True
+        blames = blames_for(resource, status)
         if current and resource.kind == "groups":
             require_consent(step, dropped_owners(current, config["definition"]), "the group " + resource.id)
         for line in lines:
@@ -85,11 +104,10 @@ def start_deployment(resource):
             body = with_resets(step, body, current)
         answer = resource.change("PUT", query, body, functools.partial(must_finish, config, current))
         if answer:
-            status, response = answer
-            if status not in (200, 201):
-                step.fail("Marathon rejected %s: %s" % (resource.id, resource.error_text(status, response)))
-            log("started deployment %s" % response.get("deploymentId"))
-            return True
+            if answer[0] not in (200, 201):
+                step.fail("Marathon rejected %s: %s" % (resource.id, resource.error_text(*answer)))
+            log("started deployment %s" % answer[1].get("deploymentId"))
+            return blames
 
 
 def wait_for_one_off_tasks(resource):
@@ -110,6 +128,28 @@ def risk_lines(resource):
     return ["the deployment is still open. " + ELECTION_RISK] if is_open else []
 
 
+def foreign_changes(progress, current):
+    # type: (Progress, Optional[Json]) -> List[str]
+    """What somebody else has changed since the release began. A canceled apply keeps running, so that can be its rollback."""
+    step, first = progress.resource.step, definition_in(progress.resource, progress.first)
+    # Marathon's plugins and options can make a definition differ from the start.
+    own = definition_changes(step.config, first, step.hide)
+    return [line for line in definition_changes(step.config, current, step.hide) if line not in own]
+
+
+def log_success(progress):
+    # type: (Progress) -> None
+    resource = progress.resource
+    ailing = [app for app in progress.statuses if instance_counts(app)[1] < app["instances"]]
+    for app in ailing:
+        log(
+            "warning: %s has %d of %d healthy instances; this release has not started the others, see logs %s --previous"
+            % (app["id"], instance_counts(app)[1], app["instances"], app["id"])
+        )
+    log("%s is deployed%s" % (resource.id, "" if ailing else " and healthy"))
+    log_addresses(resource.step, progress.statuses)
+
+
 def deploy(step):
     # type: (Step) -> None
     resource = MarathonResource(step)
@@ -120,14 +160,17 @@ def deploy(step):
     wait_for_one_off_tasks(resource)
     rolls_back = step.config.get("rollback")
     previous = working_version(resource) if rolls_back else None
-    differed = start_deployment(resource)
+    blames = start_deployment(resource)
+    differed = blames is not None
 
     step.if_left = "a deployment of %s can still be open; %s. %s" % (resource.id, step.again, ELECTION_RISK) if differed else None
     # Without a version to return to, instances may fail until the timeout, for example while their database starts.
-    progress = Progress(resource, step.config.get("maxSeconds", 0), gives_up=bool(previous and differed))
+    progress = Progress(resource, step.config.get("maxSeconds", 0), bool(previous and differed), blames)
     lines = progress.wait()
     verdict = progress.clock.verdict()
-    outcome = roll_back(resource, previous) if lines and previous and differed else []
+    outcome = []  # type: List[str]
+    if lines and previous and differed:
+        outcome = roll_back(resource, previous, lambda current: bool(foreign_changes(progress, current)))
     step.if_left = None
 
     if outcome:
@@ -136,14 +179,17 @@ def deploy(step):
         lines.append(
             "no rollback, because " + ("this apply changed nothing" if previous else "no healthy version ran before this apply")
         )
-    if lines and (progress.is_deploying or any(each.restarts() for each in progress.failures.values())):
+    if lines and (progress.is_deploying or any(each.failures.restarts for each in progress.findings.values())):
         lines.append(
             "the new instances stay, and Marathon keeps trying; to go back, restore the last good definition and " + step.again
         )
     if lines:
         step.fail("%s: %s" % (verdict, "\n  ".join(lines + risk_lines(resource))))
-    log("%s is deployed and healthy" % resource.id)
-    log_addresses(resource)
+
+    changes = foreign_changes(progress, definition_in(resource, progress.last))
+    if changes:
+        step.fail("\n  ".join(["a different release has changed %s meanwhile; %s:" % (resource.id, step.again)] + changes))
+    log_success(progress)
 
 
 if __name__ == "__main__":

@@ -23,9 +23,9 @@ from programs.shared.http_client import OpenResponse, request_on
 
 ROUTING_FIELDS = (
     "alive appId apps consecutiveFailures constraints container containerPort deployments discovery docker healthCheckResults "
-    "healthChecks host hostPort httpStatusCodesForReady id instances ipAddress ipAddresses labels lastConfigChangeAt mode name "
-    "network networks number path port portDefinitions portIndex portMappings portName ports protocol readinessCheckResults "
-    "readinessChecks ready servicePort startedAt state taskId tasks timeoutSeconds version versionInfo"
+    "healthChecks host hostPort httpStatusCodesForReady id instances ipAddress ipAddresses labels lastConfigChangeAt lastFailure "
+    "lastSuccess mode name network networks number path port portDefinitions portIndex portMappings portName ports protocol "
+    "readinessCheckResults readinessChecks ready servicePort startedAt state taskId tasks timeoutSeconds version versionInfo"
 ).split()
 
 # The allowed paths, and the types of their answers.

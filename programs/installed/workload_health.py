@@ -10,6 +10,7 @@ from typing import Any, Dict
 
 from programs.shared.http_client import Unreachable, basic_authorization, send, trusting
 from programs.shared.job_history import has_job_failed
+from programs.shared.marathon_health import healthy_tasks
 
 
 def read_list(settings, path):
@@ -33,8 +34,7 @@ def read_list(settings, path):
 
 def is_application_down(application):
     # type: (Dict[str, Any]) -> bool
-    working = application.get("tasksHealthy" if application.get("healthChecks") else "tasksRunning")
-    return application.get("instances", 0) > 0 and not working
+    return application.get("instances", 0) > 0 and not healthy_tasks(application)
 
 
 def is_pod_down(pod):
@@ -47,7 +47,7 @@ def count_failing(settings):
     # type: (Dict[str, Any]) -> int
     if settings["runs"] == "jobs":
         return sum(map(has_job_failed, read_list(settings, "/v1/jobs?embed=historySummary")))
-    applications = read_list(settings, "/v2/apps?embed=apps.counts")["apps"]
+    applications = read_list(settings, "/v2/apps?embed=apps.tasks")["apps"]
     return sum(map(is_application_down, applications)) + sum(map(is_pod_down, read_list(settings, "/v2/pods/::status")))
 
 

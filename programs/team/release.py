@@ -7,7 +7,6 @@ from programs.api.aliases import Json
 from programs.api.deploy import deploy
 from programs.api.job import deploy_job
 from programs.api.frameworks.marathon_client import MarathonResource
-from programs.api.definitions.marathon_comparison import definition_changes
 from programs.api.remove_application import remove_application
 from programs.api.remove_job import remove_job
 from programs.api.definitions.secret_env import is_text, step_with_secrets
@@ -36,16 +35,6 @@ def accepted_request(share, encoded):
         sys.exit(1)
 
 
-def release_application(step):
-    # type: (Step) -> None
-    """A canceled release continues on its machine, so its rollback can be what this one has seen become healthy."""
-    deploy(step)
-    resource = MarathonResource(step)
-    differences = definition_changes(step.config, resource.read(), step.hide)
-    if differences:
-        step.fail("\n  ".join(["a different release has changed %s meanwhile; %s:" % (resource.id, step.again)] + differences))
-
-
 def carry_out(share, asked):
     # type: (Json, Json) -> None
     action, built = asked["action"], program_input(share, asked)
@@ -55,7 +44,7 @@ def carry_out(share, asked):
     elif asked.get("retain"):
         log("keeping %s, because its removal policy is RETAIN" % asked["id"])
     elif action == "deploy-application":
-        release_application(step_with_secrets(built))
+        deploy(step_with_secrets(built))
     elif action == "deploy-job":
         deploy_job(step_with_secrets(built))
     elif action == "remove-application":

@@ -127,12 +127,13 @@ describe.each(PYTHONS)("the program that counts failures, with %s", (python) => 
 
   test("counts applications and pods without a healthy instance", async () => {
     const healthChecks = [{ protocol: "MESOS_HTTP" }];
+    const task = (alive: boolean) => ({ state: "TASK_RUNNING", healthCheckResults: [{ alive }] });
     const apps = [
-      { instances: 2, healthChecks, tasksRunning: 2, tasksHealthy: 0 },
-      { instances: 1, healthChecks: [], tasksRunning: 0, tasksHealthy: 0 },
-      { instances: 2, healthChecks, tasksRunning: 2, tasksHealthy: 1 },
-      { instances: 1, tasksRunning: 1, tasksHealthy: 0 },
-      { instances: 0, tasksRunning: 0, tasksHealthy: 0 },
+      { instances: 2, healthChecks, tasks: [task(false), task(false)] },
+      { instances: 1, healthChecks: [], tasks: [{ state: "TASK_STAGING" }] },
+      { instances: 2, healthChecks, tasks: [task(false), task(true)] },
+      { instances: 1, tasks: [{ state: "TASK_RUNNING" }] },
+      { instances: 0 },
     ];
     const pod = (instances: number, ...states: string[]) => ({
       spec: { scaling: { instances } },
@@ -140,7 +141,7 @@ describe.each(PYTHONS)("the program that counts failures, with %s", (python) => 
     });
     const pods = [pod(1, "DEGRADED"), pod(2, "PENDING", "STABLE"), pod(0)];
 
-    expect(await run("applications", { "/v2/apps?embed=apps.counts": { apps }, "/v2/pods/::status": pods })).toBe(
+    expect(await run("applications", { "/v2/apps?embed=apps.tasks": { apps }, "/v2/pods/::status": pods })).toBe(
       "health leader=1i,failing=3i\n",
     );
   });

@@ -130,6 +130,12 @@ function defaultTimeouts(parts: DeploymentDefinition["parts"]): Timeouts {
   return { seconds: Math.min(slowest, LONGEST_DEFAULT_SECONDS), maxSeconds: Math.min(total, LONGEST_DEFAULT_SECONDS) };
 }
 
+/** Whether an agent can have a firewall that the library does not know. */
+function hasForeignFirewall({ masters }: MarathonApi): boolean {
+  const pools = masters._pools.all;
+  return pools.length === 0 || pools.some(({ _facts }) => _facts?.isOnExistingHosts ?? true);
+}
+
 /** An application, a group, or a pod as Marathon reads it. */
 export interface DeploymentDefinition {
   readonly kind: DefinitionKind;
@@ -211,6 +217,7 @@ export function deploy(
       ...definitionInput(kind, definition, rules, version),
       addresses: addresses(),
       ...(scaled.length > 0 && { autoscaled: scaled }),
+      ...(hasForeignFirewall(api) && { mayRefuseMarathon: true }),
       ...(rollsBack === true && { rollback: true }),
     }),
     described: () => ({ definition: kind === "groups" ? inOrderOfIds(definition) : definition, autoscaled: scaled }),

@@ -28,6 +28,7 @@ from programs.api.volumes.persistent_volumes import pinned_applications
 from programs.api.masters.reconcile import SEE_LOG
 from programs.api.records import locked_record
 from programs.api.draining.shortfalls import Explanations, Shortfall
+from programs.shared.marathon_health import watch_seconds
 from programs.shared.reminders import pause
 
 RECOVERY_RECORD = "/var/lib/mesos-constructs/recovering-applications.json"
@@ -52,7 +53,7 @@ def forget_accepted(mesos):
 
 def settle_time(mesos):
     # type: (MesosClient) -> int
-    return min(60, mesos.params["healthSeconds"] // 2)
+    return watch_seconds(mesos.params["healthSeconds"])
 
 
 def serving(application, entry):

@@ -35,7 +35,7 @@ class MarathonResource(FrameworkClient):
         client.endpoints = self.endpoints
         return client
 
-    def read(self, embed=("counts", "deployments", "lastTaskFailure", "taskStats")):
+    def read(self, embed=("counts", "deployments", "lastTaskFailure", "tasks")):
         # type: (Sequence[str]) -> Optional[Json]
         """Returns the application, the group, or the status of the pod. Returns None if it does not exist."""
         is_app = self.kind == "apps"

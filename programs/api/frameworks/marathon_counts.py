@@ -1,12 +1,11 @@
-"""Counts the instances of Marathon's applications and pods. During a release, only those of the new version count."""
+"""Reads Marathon's deployments, and gives a pod the status of an application."""
 
-import re
-from typing import List, Tuple
+from typing import List
 
 from programs.api.aliases import Json
 
-# Marathon runs the health checks of these protocols itself. Mesos runs the others.
-OWN_PROTOCOLS = ("HTTP", "HTTPS", "TCP")
+# Stands for all checks of a pod's containers, which its status does not describe.
+POD_CHECKS = [{"protocol": "POD"}]
 
 
 def affected(deployment):
@@ -22,57 +21,52 @@ def restarts_pod(deployment, pod_id):
     return any(action.get("pod") == pod_id and action["action"] == "RestartPod" for action in actions)
 
 
-def version_digits(text):
-    # type: (str) -> str
-    """Marathon writes the time of a version with and without trailing zeros."""
-    return re.sub(r"\D", "", text.split("::versions/")[-1]).rstrip("0")
-
-
-def is_healthy(task):
-    # type: (Json) -> bool
-    results = [result for result in task.get("healthCheckResults") or [] if result]
-    return bool(results) and all(result["alive"] for result in results)
-
-
-def count_stable(instances):
-    # type: (List[Json]) -> int
-    return len([item for item in instances if item["status"] == "STABLE"])
-
-
 def host_ports(instance):
     # type: (Json) -> List[int]
     endpoints = [endpoint for container in instance.get("containers", []) for endpoint in container.get("endpoints", [])]
     return [endpoint["allocatedHostPort"] for endpoint in endpoints if "allocatedHostPort" in endpoint]
 
 
+def first_task_id(containers):
+    # type: (List[Json]) -> str
+    """Stands for all tasks of one attempt of a pod's instance. It is empty between two attempts."""
+    return min([container["containerId"] for container in containers if container.get("containerId")] or [""])
+
+
+def spec_version(instance):
+    # type: (Json) -> str
+    return instance.get("specReference", "").split("::versions/")[-1]
+
+
+def instance_as_task(instance):
+    # type: (Json) -> Json
+    """Marathon judges the containers of a pod itself, by the reports of their current tasks."""
+    task_id = first_task_id(instance.get("containers", []))
+    task = {
+        "state": "TASK_RUNNING" if instance["status"] in ("STABLE", "DEGRADED") else "TASK_STAGING",
+        "version": spec_version(instance),
+        "startedAt": instance.get("statusSince"),
+        "healthCheckResults": [{"alive": True}] if instance["status"] == "STABLE" else [],
+        "host": instance.get("agentHostname"),
+        "slaveId": instance.get("agentId"),
+        "ports": host_ports(instance),
+    }
+    return dict(task, id=task_id) if task_id else task
+
+
 def pod_as_application(pod, deployments):
     # type: (Json, List[Json]) -> Json
     """Converts the status of a pod to the fields of an application's status."""
-    running = [item for item in pod.get("instances", []) if item["status"] in ("STABLE", "DEGRADED")]
+    tasks = [instance_as_task(instance) for instance in pod.get("instances", [])]
     own = [item for item in deployments if pod["id"] in item.get("affectedPods", [])]
-    old = []
-    # Scaling also changes the version of a pod, but keeps its instances.
-    if any(restarts_pod(item, pod["id"]) for item in own):
-        old = [item for item in running if version_digits(item["specReference"]) != version_digits(pod["spec"]["version"])]
+    version, is_restarted = pod["spec"].get("version"), any(restarts_pod(item, pod["id"]) for item in own)
     return {
         "id": pod["id"],
-        "instances": pod["spec"]["scaling"]["instances"],
-        "healthChecks": True,
-        "tasksRunning": len(running),
-        "tasksHealthy": count_stable(running),
-        "tasksStats": {"withOutdatedConfig": {"stats": {"counts": {"running": len(old), "healthy": count_stable(old)}}}},
-        "tasks": [{"host": item.get("agentHostname"), "ports": host_ports(item)} for item in running],
+        "instances": pod["spec"].get("scaling", {}).get("instances", 1),
+        "healthChecks": POD_CHECKS,
+        "tasks": tasks,
         "deployments": own,
-        "versionInfo": {"lastConfigChangeAt": pod["spec"].get("version")},
+        "version": version,
+        # Scaling also changes the version of a pod, but keeps its instances.
+        "equalVersions": [] if is_restarted else [task["version"] for task in tasks],
     }
-
-
-def instance_counts(app):
-    # type: (Json) -> Tuple[int, int, int]
-    """Returns how many instances of the current version run, how many of those are healthy, and how many of older versions run."""
-    # Marathon 1.9 renamed this field, but not the value of `embed` that requests it.
-    stats = app.get("tasksStats") or app.get("taskStats", {})
-    old = stats.get("withOutdatedConfig", {}).get("stats", {}).get("counts", {})
-    running = app.get("tasksRunning", 0) - old.get("running", 0)
-    healthy = app.get("tasksHealthy", 0) - old.get("healthy", 0) if app.get("healthChecks") else running
-    return running, healthy, old.get("running", 0)

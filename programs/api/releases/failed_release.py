@@ -4,20 +4,14 @@ from typing import List, Optional, Tuple
 
 from programs.api.aliases import Json
 from programs.api.frameworks.framework_client import FrameworkClient
-from programs.api.frameworks.marathon_counts import OWN_PROTOCOLS, is_healthy, version_digits
+from programs.shared.marathon_health import OWN_PROTOCOLS, healthy_tasks, is_current, running_in, version_digits
 
 
 def split_by_version(app):
     # type: (Json) -> Tuple[List[Json], List[Json]]
     """The running tasks of other versions, and those of the current one. After a rollback, the others can be later."""
-    changed = version_digits(app.get("versionInfo", {}).get("lastConfigChangeAt", app["version"]))
-    running = [task for task in app.get("tasks") or [] if task.get("state", "TASK_RUNNING") == "TASK_RUNNING"]
-    is_current = {
-        task["version"]: changed <= version_digits(task["version"]) <= version_digits(app["version"]) for task in running
-    }
-    return [task for task in running if not is_current[task["version"]]], [
-        task for task in running if is_current[task["version"]]
-    ]
+    running = running_in(app)
+    return [task for task in running if not is_current(app, task)], [task for task in running if is_current(app, task)]
 
 
 def remove_broken_surplus(api, app):
@@ -27,7 +21,8 @@ def remove_broken_surplus(api, app):
         return
     old, new = split_by_version(app)
     surplus = max(len(old) + len(new) - app["instances"], 0)
-    broken = [task["id"] for task in new if not is_healthy(task)][:surplus]
+    healthy = healthy_tasks(app)
+    broken = [task["id"] for task in new if task not in healthy][:surplus]
     if broken:
         # Without `wipe`, Marathon would start them again.
         api.call("POST", "/v2/tasks/delete?wipe=true", {"ids": broken})
@@ -37,7 +32,9 @@ def serving_version(app):
     # type: (Json) -> Optional[str]
     """The newest version among the old tasks, preferably among the healthy ones."""
     old, _ = split_by_version(app)
-    candidates = [task["version"] for task in old if is_healthy(task)] or [task["version"] for task in old]
+    candidates = [task["version"] for task in healthy_tasks(app) if not is_current(app, task)] or [
+        task["version"] for task in old
+    ]
     return max(candidates, key=version_digits) if candidates else None
 
 

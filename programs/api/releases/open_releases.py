@@ -4,20 +4,19 @@ A new leader of Marathon resumes each deployment by killing as many old instance
 instance is healthy.
 """
 
-import calendar
 import time
 from typing import List, Set
 
 from programs.api.aliases import Json
-from programs.api.frameworks.marathon_counts import affected, instance_counts, pod_as_application
+from programs.api.frameworks.marathon_counts import affected, pod_as_application
 from programs.api.volumes.persistent_volumes import declaring_volumes
+from programs.shared.marathon_health import instance_counts, parse_time
 
 
 def seconds_running(deployment):
     # type: (Json) -> int
     # The version of a deployment is the time of its start.
-    started = calendar.timegm(time.strptime(deployment["version"][:19], "%Y-%m-%dT%H:%M:%S"))
-    return max(int(time.time() - started), 0)
+    return int(time.time() - parse_time(deployment["version"]))
 
 
 def awaiting_restart(deployments):

@@ -4,6 +4,8 @@ import re
 from typing import List, Optional
 
 from programs.api.aliases import Json
+from programs.api.releases.release_probes import network_check
+from programs.shared.task_checks import CheckAnswer
 
 # Mesos quotes the command of Docker's client, and its error.
 FAILED_PULL = re.compile(r"Failed to run '[^']* pull ")
@@ -40,19 +42,59 @@ def failure_advice(app, failure):
     return []
 
 
-def health_advice(app, has_fixed_timeout):
-    # type: (Json, bool) -> List[str]
-    """For instances that run, but do not pass their check. The status of a pod does not describe its checks."""
-    checks = app["healthChecks"] if isinstance(app.get("healthChecks"), list) else []
-    check = next((each for each in checks if each.get("protocol") != "COMMAND"), None)
+def listening_address(app, index):
+    # type: (Json, int) -> str
+    mappings = port_mappings(app)
+    mapped = mappings[index].get("containerPort") if index < len(mappings) else None
+    return "0.0.0.0:%s" % (mapped or "$PORT%d" % index)
+
+
+def closed_port_advice(app, index, is_local_only):
+    # type: (Json, int, bool) -> str
+    cause = "the program listens only on 127.0.0.1" if is_local_only else "the port of its route refuses connections"
+    return "%s, so it gets no requests; let it listen on %s, or set routes to []" % (cause, listening_address(app, index))
+
+
+def describe_answer(check, answer):
+    # type: (Json, CheckAnswer) -> str
+    """Empty if the task has not answered. The query of a redirect can have a token."""
+    target = " to " + re.sub("[^ -~]", "?", answer.location.split("?")[0])[:200] if answer.location else ""
+    if answer.status:
+        return "GET %s returns HTTP %d%s" % (check.get("path") or "/", answer.status, target)
+    return "the port of the health check refuses connections" if answer.is_refused else ""
+
+
+def has_proxy_for_checks(app):
+    # type: (Json) -> bool
+    """Mesos runs curl with the task's variables. curl ignores HTTP_PROXY in upper case."""
+    env = app.get("env") or {}
+    exceptions = "%s" % (env.get("no_proxy") or env.get("NO_PROXY"))
+    is_exempt = exceptions == "*" or "127.0.0." in exceptions
+    return not is_exempt and any(env.get(name) for name in ("http_proxy", "all_proxy", "ALL_PROXY"))
+
+
+def health_advice(app, answer, has_fixed_timeout):
+    # type: (Json, Optional[CheckAnswer], bool) -> List[str]
+    """For instances that run, but do not pass their check. Without an answer in HTTP, this is a guess."""
+    check, status = network_check(app), answer.status if answer else 0
     if check is None:
         return []
 
-    mappings, index = port_mappings(app), check.get("portIndex") or 0
-    mapped = mappings[index].get("containerPort") if index < len(mappings) else None
-    address = "0.0.0.0:%s" % (check.get("port") or mapped or "$PORT%d" % index)
-    answer = "" if "TCP" in check.get("protocol", "") else ", and answer GET %s" % (check.get("path") or "/")
-    return [
-        "the program must listen on %s%s" % (address, answer),
-        "if it only starts slowly, raise gracePeriod in healthChecks" + (", and timeout" if has_fixed_timeout else ""),
-    ]
+    slow = "if it only starts slowly, raise gracePeriod in healthChecks" + (", and timeout" if has_fixed_timeout else "")
+    is_by_mesos = check.get("protocol", "").startswith("MESOS_")
+    if check.get("protocol") == "MESOS_HTTP" and has_proxy_for_checks(app):
+        return ["Mesos sends the check to the proxy in env; add 127.0.0.1 to no_proxy"]
+    if 300 <= status < 400 and is_by_mesos:
+        return ["Mesos follows the redirect; let the check's path answer without one, also over plain HTTP"]
+    if status in (400, 421) and is_by_mesos:
+        return ["Mesos sends the host name 127.0.0.1; let the program accept it, for example in Django's ALLOWED_HOSTS"]
+    if 400 <= status < 500:
+        return ["choose a path for the check that exists, and needs no login"]
+    if status >= 500:
+        return [slow]
+    if answer and answer.passes and is_by_mesos:
+        return ["it answers other machines, but Mesos checks it at 127.0.0.1; let it listen on 0.0.0.0", slow]
+
+    address = "0.0.0.0:%d" % check["port"] if check.get("port") else listening_address(app, check.get("portIndex") or 0)
+    request = "" if "TCP" in check.get("protocol", "") else ", and answer GET %s" % (check.get("path") or "/")
+    return ["the program must listen on %s%s" % (address, request), slow]

@@ -7,6 +7,7 @@ from programs.api.releases.failed_release import roll_back_release
 from programs.api.frameworks.framework_client import FrameworkClient, Unavailable
 from programs.api.frameworks.local_marathons import MarathonAway, MarathonError, attempt_at
 from programs.api.frameworks.marathon_leader import IS_SLOW, Leader
+from programs.api.frameworks.marathon_versions import read_applications
 from programs.api.releases.open_releases import open_releases
 
 ENDING_ACTIONS = ["roll back", "cancel"]
@@ -27,7 +28,7 @@ class ReleaseClient(object):
         if not deployments:
             return []
 
-        apps = api.get("/v2/apps?embed=apps.counts&embed=apps.taskStats")["apps"]
+        apps = read_applications(api)
         # Marathon has pods since 1.4.
         return open_releases(deployments, apps, api.get("/v2/pods/::status", []))
 

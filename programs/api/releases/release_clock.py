@@ -7,8 +7,8 @@ import time
 from typing import Dict, List, Set, Tuple
 
 from programs.api.aliases import Json
-from programs.api.frameworks.marathon_counts import instance_counts
 from programs.api.frameworks.step import PAUSE, Step
+from programs.shared.marathon_health import instance_counts
 
 
 class ReleaseClock(object):
@@ -18,7 +18,8 @@ class ReleaseClock(object):
         # type: (Step, int) -> None
         self.step = step
         self.limit = time.time() + max_seconds
-        self.has_given_up = False
+        # Why the wait has ended early.
+        self.hopeless = ""
         self.has_overtime = False
         # When an application last had more healthy instances than ever before in this wait.
         self.improved_at = time.time()
@@ -30,7 +31,7 @@ class ReleaseClock(object):
         # type: (List[Json]) -> None
         """Only a new maximum counts, so an instance that keeps restarting gains no time."""
         for app in apps:
-            version = (app["id"], app.get("versionInfo", {}).get("lastConfigChangeAt"))
+            version = (app["id"], app.get("versionInfo", {}).get("lastConfigChangeAt", ""))
             running, healthy, _ = instance_counts(app)
             most_running, most_healthy = self.best.get(version, (0, 0))
             self.best[version] = (max(running, most_running), max(healthy, most_healthy))
@@ -55,17 +56,17 @@ class ReleaseClock(object):
             self.has_overtime = True
             self._extend_to(needed)
 
-    def give_up(self):
-        # type: () -> None
-        self.has_given_up = True
+    def give_up(self, reason):
+        # type: (str) -> None
+        self.hopeless = reason
         self.step.deadline = time.time()
 
     def verdict(self):
         # type: () -> str
         """Why the wait has ended without success."""
         config = self.step.config
-        if self.has_given_up:
-            return "instances keep failing"
+        if self.hopeless:
+            return self.hopeless
         if "maxSeconds" in config and time.time() < self.limit:
             return "timed out after %d s without progress" % config["seconds"]
         return "timed out after %d s" % (config.get("maxSeconds") or config["seconds"])
@@ -78,5 +79,5 @@ class ReleaseClock(object):
 
     def _extend_to(self, deadline):
         # type: (float) -> None
-        if not self.has_given_up:
+        if not self.hopeless:
             self.step.deadline = max(self.step.deadline, deadline)

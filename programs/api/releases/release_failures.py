@@ -4,7 +4,7 @@ Marathon keeps the last failure of an application. It records none for a task th
 health check, so only the missing task shows those.
 
 It reports the failure of a pod only until the instance starts again, which can take less than a second. After that, only the
-number of the attempt in the IDs of its containers shows the restart.
+new IDs of its containers show the restart.
 """
 
 import re
@@ -12,9 +12,9 @@ import time
 from typing import Dict, List, Optional
 
 from programs.api.aliases import Json
-from programs.api.frameworks.marathon_counts import instance_counts, version_digits
+from programs.api.frameworks.marathon_counts import first_task_id, spec_version
 from programs.api.draining.marathon_tasks import ENDED
-from programs.api.releases.release_watch import Watch
+from programs.shared.marathon_health import Blame, instance_counts, is_current, tasks_with, version_digits
 
 # The end of a task's ID: the instance, the container, and since Marathon 1.8 the number of the attempt.
 POD_TASK = re.compile(r"[0-9a-f]{12}\.([^.]+)(?:\.(\d+))?$")
@@ -32,13 +32,18 @@ def pod_failure(pod):
         ended = max(pod["terminationHistory"], key=lambda item: item["terminatedAt"])
         container = (ended.get("containers") or [{}])[0]
         task = POD_TASK.search(container.get("containerId", ""))
+        instance = instances.get(ended["instanceID"], {})
         return {
-            "host": instances.get(ended["instanceID"], {}).get("agentHostname"),
+            "taskId": first_task_id(ended.get("containers") or []),
+            "host": instance.get("agentHostname"),
+            "slaveId": instance.get("agentId"),
             "container": task and task.group(1),
             # Marathon writes TASK_FAILED as TaskFailed here.
             "state": re.sub(r"([a-z])([A-Z])", r"\1_\2", container.get("lastKnownState", "")).upper(),
             "message": ended.get("message"),
-            "version": ended["startedAt"],
+            "timestamp": ended["terminatedAt"],
+            # An instance that has started after the last change has the current version.
+            "version": spec_version(instance) or min(ended["startedAt"], pod["spec"]["version"], key=version_digits),
         }
     # Marathon also restarts an instance whose commands have succeeded, but records no failure.
     for item in instances.values():
@@ -48,36 +53,23 @@ def pod_failure(pod):
                 "host": item.get("agentHostname"),
                 "state": "TASK_FINISHED",
                 "message": "All containers exited with status 0, but a pod must keep running",
-                "version": containers[0]["statusSince"],
+                "timestamp": containers[0]["statusSince"],
+                "version": spec_version(item) or pod["spec"]["version"],
             }
     return None
-
-
-def pod_attempts(pod):
-    # type: (Json) -> Dict[str, int]
-    """The number of the current attempt, by instance. An instance that waits for its next attempt has none."""
-    attempts = {}
-    for item in pod.get("instances", []):
-        for container in item.get("containers", []):
-            task = POD_TASK.search(container.get("containerId", ""))
-            if task and task.group(2):
-                attempts[item["id"]] = int(task.group(2))
-    return attempts
-
-
-def is_of_earlier_release(task, app):
-    # type: (Json, Json) -> bool
-    changed, started = app.get("versionInfo", {}).get("lastConfigChangeAt"), task.get("version")
-    return bool(changed and started and version_digits(started) < version_digits(changed))
 
 
 class Failures(object):
     """The failures of one application or pod, as far as they belong to its current release."""
 
-    def __init__(self, watch):
-        # type: (Watch) -> None
-        self._watch = watch
+    def __init__(self, blame):
+        # type: (Blame) -> None
+        self.blame = blame
         self.last = None  # type: Optional[Json]
+        # The last task that has ended too early, or its failure.
+        self.last_ended = None  # type: Optional[Json]
+        # How many restarts this wait has seen.
+        self.restarts = 0
         # Whether the last failure has happened during this wait.
         self.is_recent = False
         # Whether the newest instance has not passed its health checks. Marathon stops counting it when Mesos begins to kill it.
@@ -88,34 +80,23 @@ class Failures(object):
         # The times of the polls that have found a failure.
         self._times = []  # type: List[float]
         self._tasks = {}  # type: Dict[str, Json]
-        self._ended_tasks = 0
-        self._first_attempts = {}  # type: Dict[str, int]
-        self._attempts = {}  # type: Dict[str, int]
 
     def update(self, app):
         # type: (Json) -> bool
-        """Returns whether an instance has failed or restarted since the previous poll."""
-        failure, restarts = app.get("lastTaskFailure"), self.restarts()
+        """Returns whether an instance has failed or restarted since the previous poll. `app` is the release's share."""
+        failure, restarts = app.get("lastTaskFailure"), self.restarts
         is_new = False
-        if failure and failure != self.last and not is_of_earlier_release(failure, app):
-            self.last = failure
-            self.is_recent = is_new = self._has_looked
-        for instance, attempt in app.get("attempts", {}).items():
-            self._first_attempts.setdefault(instance, attempt)
-            self._attempts[instance] = attempt
         self._count_ended_tasks(app)
+        if failure and failure != self.last and self.blame.is_on_release(app, failure):
+            self.last = self.last_ended = failure
+            self.is_recent = is_new = self._has_looked
         self._follow_health(app)
         self._has_looked = True
 
-        has_failed = is_new or self.restarts() > restarts
+        has_failed = is_new or self.restarts > restarts
         if has_failed:
             self._times.append(time.time())
         return has_failed
-
-    def restarts(self):
-        # type: () -> int
-        """How many restarts this wait has seen."""
-        return self._ended_tasks + sum(attempt - self._first_attempts[instance] for instance, attempt in self._attempts.items())
 
     def keeps_failing(self, since):
         # type: (float) -> bool
@@ -126,16 +107,17 @@ class Failures(object):
         # type: (Json) -> None
         running, healthy, _ = instance_counts(app)
         self.awaits_health = healthy < running or (self.awaits_health and healthy <= self._healthy)
-        self.has_failed_check = self.has_failed_check or bool(app.get("tasksUnhealthy"))
+        self.has_failed_check = self.has_failed_check or any(is_current(app, task) for task in tasks_with(False, app))
         self._healthy = healthy
 
     def _count_ended_tasks(self, app):
         # type: (Json) -> None
-        before = [task for task in self._tasks.values() if not is_of_earlier_release(task, app)]
+        before = [task for task in self._tasks.values() if is_current(app, task)]
         self._tasks = {task["id"]: task for task in app.get("tasks") or [] if "id" in task and task.get("state") not in ENDED}
 
-        # Some workers exit on purpose after a number of messages.
-        ended = [task for task in before if task["id"] not in self._tasks and not self._watch.has_passed(task, app)]
+        ended = [task for task in before if task["id"] not in self._tasks and self.blame.is_on_release(app, task)]
         # Marathon itself ends the tasks beyond a lower number of instances.
         surplus = max(0, len(before) - app["instances"])
-        self._ended_tasks += max(0, len(ended) - surplus)
+        if len(ended) > surplus:
+            self.restarts += len(ended) - surplus
+            self.last_ended = ended[-1]

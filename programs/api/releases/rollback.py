@@ -5,15 +5,18 @@ started, even if they crash a moment later. So the rollback requests the earlier
 """
 
 import time
-from typing import List, Optional
+from typing import Callable, List, Optional
 
 from programs.api.aliases import Json
-from programs.api.releases.deployment_status import Progress, statuses
+from programs.api.releases.deployment_status import Progress, definition_in, statuses
 from programs.api.frameworks.marathon_client import MarathonResource
-from programs.api.frameworks.marathon_counts import instance_counts
+from programs.api.frameworks.marathon_counts import POD_CHECKS
+from programs.api.definitions.marathon_comparison import comparable
 from programs.api.frameworks.marathon_leader import Leader
+from programs.api.releases.kept_instances import instances_to_keep, keep_instances
 from programs.api.volumes.marathon_volumes import consent_for, volume_owners, without_consent
 from programs.api.frameworks.step import NEW_LEADER_SECONDS
+from programs.shared.marathon_health import all_results, instance_counts, running_in
 
 # Systems Manager gives a step one hour more than its timeout.
 MAX_ROLLBACK_SECONDS = 1800
@@ -22,8 +25,8 @@ MAX_ROLLBACK_SECONDS = 1800
 def lacks_results(app):
     # type: (Json) -> bool
     """A finished deployment had healthy instances, but a new leader needs a moment to learn that."""
-    is_checked = app.get("healthChecks") and app.get("tasksRunning") and not app.get("deployments")
-    return bool(is_checked) and app.get("tasksHealthy") == app.get("tasksUnhealthy") == 0
+    is_checked = app.get("healthChecks") not in (None, [], POD_CHECKS) and running_in(app) and not app.get("deployments")
+    return bool(is_checked) and not any(all_results(task) for task in running_in(app))
 
 
 def read_with_results(resource):
@@ -48,12 +51,24 @@ def working_version(resource):
     apps = statuses(resource, current)
     if not current or not apps or any(app["instances"] and not instance_counts(app)[1] for app in apps):
         return None
-    return current["spec"] if resource.kind == "pods" else current
+    return apps[0] if resource.kind == "apps" else definition_in(resource, current)
 
 
-def roll_back(resource, previous):
-    # type: (MarathonResource, Json) -> List[str]
-    """Returns the lines that describe the outcome."""
+def volume_refusal(resource, current, previous):
+    # type: (MarathonResource, Json, Json) -> Optional[str]
+    added = volume_owners("groups", current) - volume_owners("groups", previous) if resource.kind == "groups" else set()
+    refused = without_consent(resource.step, added)
+    if not refused:
+        return None
+    return (
+        "no rollback, because it would delete the persistent volumes of %s. To go back, restore the last good definitions "
+        "of the other applications, or restore the whole group and apply with %s" % (", ".join(refused), consent_for(refused))
+    )
+
+
+def roll_back(resource, previous, is_foreign):
+    # type: (MarathonResource, Json, Callable[[Json], bool]) -> List[str]
+    """Returns the lines that describe the outcome. `is_foreign` recognizes a definition that somebody else has deployed."""
     step, spec = resource.step, dict(previous)
     version = spec.pop("version")
     # Pods have no request for a version.
@@ -63,28 +78,41 @@ def roll_back(resource, previous):
     step.allow_elections()
     # A complete update would ignore the version.
     query = "&partialUpdate=true" if resource.kind == "apps" and not step.config["merges"] else ""
-    leader, answer = Leader(resource), None
-    while answer is None:
+    leader, has_asked = Leader(resource), False
+    while True:
         if leader.had_to_wait():
             continue
 
-        current = resource.read()
+        # A deployment that starts after this list can belong to a newer release.
+        known = {deployment["id"] for deployment in resource.deployments()}
+        current = definition_in(resource, resource.read())
         if current is None:
             return ["no rollback, because somebody has removed " + resource.id]
-
-        added = volume_owners("groups", current) - volume_owners("groups", previous) if resource.kind == "groups" else set()
-        refused = without_consent(step, added)
-        if refused:
-            return [
-                "no rollback, because it would delete the persistent volumes of %s. To go back, restore the last good definitions "
-                "of the other applications, or restore the whole group and apply with %s"
-                % (", ".join(refused), consent_for(refused))
-            ]
+        # The response to an earlier request can have been lost.
+        if has_asked and comparable(step.config, current) == comparable(step.config, previous):
+            return outcome_of_rollback(resource, target)
+        if is_foreign(current):
+            return ["no rollback, because a different release has changed %s meanwhile" % resource.id]
+        refusal = volume_refusal(resource, current, previous)
+        if refusal:
+            return [refusal]
 
         step.log_once("the release is not healthy; rolling back " + target)
-        answer = resource.change("PUT", query, body)
+        has_asked = True
+        answer = resource.change("PUT", query, body, lambda deployment: deployment["id"] not in known)  # noqa: B023
+        if answer:
+            break
+
     if answer[0] not in (200, 201):
         return ["Marathon refused to roll back %s: %s" % (target, resource.error_text(*answer))]
+    kept = instances_to_keep(previous, current) if resource.kind == "apps" else set()
+    if kept:
+        keep_instances(resource, kept, answer[1]["deploymentId"])
+    return outcome_of_rollback(resource, target)
+
+
+def outcome_of_rollback(resource, target):
+    # type: (MarathonResource, str) -> List[str]
     lines = Progress(resource, MAX_ROLLBACK_SECONDS, gives_up=True).wait()
     if lines:
         return ["rolled back %s, which is not healthy yet:" % target] + lines

@@ -4,59 +4,59 @@ Besides those of the client, the input can have the field `missing`: the host na
 With `listsHosts`, the report also says where the healthy instances run.
 """
 
+import time
 from typing import Dict, List, Set, Tuple
 
 from programs.api.aliases import Json
 from programs.api.frameworks.framework_client import FrameworkClient
 from programs.api.releases.launch_queue import waiting_reasons
-from programs.api.frameworks.marathon_counts import affected, instance_counts, is_healthy, pod_as_application, version_digits
+from programs.api.frameworks.marathon_counts import POD_CHECKS, affected, pod_as_application
+from programs.api.frameworks.marathon_versions import read_applications
 from programs.api.releases.open_releases import open_releases, seconds_running
 from programs.api.volumes.persistent_volumes import declaring_volumes
 from programs.api.frameworks.step import Step, read_input
 from programs.cli.report import MAX_REPORTED, report
+from programs.shared.marathon_health import (
+    all_results,
+    healthy_tasks,
+    instance_counts,
+    is_current,
+    parse_time,
+    running_in,
+    step_seconds,
+)
 
 MAX_DEPLOYMENTS = 20
 
 
-def application_health(app):
-    # type: (Json) -> Json
-    _, healthy, outdated = instance_counts(app)
-    # During a release, the instances of older versions also answer requests.
-    serving = app.get("tasksHealthy" if app.get("healthChecks") else "tasksRunning", 0)
-    return {"id": app["id"], "healthy": healthy, "wanted": app["instances"], "outdated": outdated, "serving": serving}
-
-
-def without_tasks_on(missing, app):
+def application_health(missing, app):
     # type: (Set[str], Json) -> Json
-    """The health of an application without its tasks on these agents."""
-    health = application_health(app)
-    tasks = [
-        task for task in app.get("tasks") or [] if task["host"] in missing and task.get("state", "TASK_RUNNING") == "TASK_RUNNING"
-    ]
-    counted = [task for task in tasks if not app.get("healthChecks") or is_healthy(task)]
-    changed = version_digits(app.get("versionInfo", {}).get("lastConfigChangeAt", ""))
-    current = [task for task in counted if version_digits(task["version"]) >= changed]
-    return dict(
-        health,
-        healthy=max(health["healthy"] - len(current), 0),
-        serving=max(health["serving"] - len(counted), 0),
-        missing=[task["host"] for task in tasks],
-    )
-
-
-def pod_health(missing, pod, deployments):
-    # type: (Set[str], Json, List[Json]) -> Json
-    instances = pod.get("instances", [])
-    present = [item for item in instances if item.get("agentHostname") not in missing]
-    health = application_health(pod_as_application(dict(pod, instances=present), deployments))
-    hosts = [item["agentHostname"] for item in instances if item.get("agentHostname") in missing]
+    """Tasks on the missing agents do not count."""
+    present = dict(app, tasks=[task for task in app.get("tasks") or [] if task.get("host") not in missing])
+    _, healthy, outdated = instance_counts(present)
+    # During a release, the instances of older versions also answer requests.
+    serving = len(healthy_tasks(present))
+    health = {"id": app["id"], "healthy": healthy, "wanted": app["instances"], "outdated": outdated, "serving": serving}
+    hosts = [task["host"] for task in running_in(app) if task.get("host") in missing]
     return dict(health, missing=hosts) if hosts else health
 
 
-def deployment_summary(deployment):
-    # type: (Json) -> Json
+def progress_times(app):
+    # type: (Json) -> List[str]
+    """When the instances of the current version have first started, and first passed a check. A restart is no progress."""
+    tasks = [task for task in running_in(app) if is_current(app, task)]
+    starts = [task.get("startedAt") for task in tasks if task.get("id", "").endswith(".1")]
+    return [each for each in starts + [result.get("firstSuccess") for task in tasks for result in all_results(task)] if each]
+
+
+def deployment_summary(deployment, by_id):
+    # type: (Json, Dict[str, Json]) -> Json
+    """A deployment is stuck if a release with the default timeout would have given up."""
     names = affected(deployment)
-    return {"first": names[0], "count": len(names), "minutes": seconds_running(deployment) // 60}
+    apps = [by_id[name] for name in names if name in by_id]
+    progressed = max(map(parse_time, [deployment["version"]] + [each for app in apps for each in progress_times(app)]))
+    is_stuck = time.time() >= progressed + max(map(step_seconds, apps or [{"instances": 0}]))
+    return {"first": names[0], "count": len(names), "minutes": seconds_running(deployment) // 60, "isStuck": is_stuck}
 
 
 def pod_constraints(pod):
@@ -78,32 +78,19 @@ def by_constraints(apps, pods):
 
 def serving_hosts(app):
     # type: (Json) -> List[str]
-    running = [task for task in app.get("tasks") or [] if task.get("state", "TASK_RUNNING") == "TASK_RUNNING"]
-    healthy = [task for task in running if is_healthy(task)]
-    # An application can have no health check, and a new leader can lack the results.
-    unchecked = [task for task in running if not any(task.get("healthCheckResults") or [])]
-    return sorted({task["host"] for task in healthy or unchecked})
-
-
-def hosts_by_id(apps, pods):
-    # type: (List[Json], List[Json]) -> Dict[str, List[str]]
-    hosts = {app["id"]: serving_hosts(app) for app in apps}
-    for pod in pods:
-        stable = [item for item in pod.get("instances", []) if item["status"] == "STABLE"]
-        hosts[pod["id"]] = sorted({item["agentHostname"] for item in stable if item.get("agentHostname")})
-    return hosts
+    # A new leader can lack the results.
+    unchecked = [task for task in running_in(app) if not all_results(task) and app.get("healthChecks") != POD_CHECKS]
+    return sorted({task["host"] for task in healthy_tasks(app) or unchecked if task["host"]})
 
 
 def marathon_status(client, missing, lists_hosts):
     # type: (FrameworkClient, Set[str], bool) -> Json
     deployments = sorted(filter(affected, client.get("/v2/deployments")), key=lambda item: item["version"])
-    tasks = "&embed=apps.tasks" if missing or lists_hosts else ""
-    apps = client.get("/v2/apps?embed=apps.counts&embed=apps.taskStats" + tasks)["apps"]
-    healths = [without_tasks_on(missing, app) if missing else application_health(app) for app in apps]
+    apps = read_applications(client)
     # Marathon has pods since 1.4.
     pods = client.get("/v2/pods/::status", [])
-    healths += [pod_health(missing, pod, deployments) for pod in pods]
-    healths.sort(key=lambda item: item["id"])
+    by_id = {app["id"]: app for app in apps + [pod_as_application(pod, deployments) for pod in pods]}
+    healths = [application_health(missing, app) for _, app in sorted(by_id.items())]
     unhealthy = [item for item in healths if item["healthy"] < item["wanted"]]
     return {
         "leader": client.get("/v2/leader")["leader"].split(":")[0],
@@ -112,11 +99,11 @@ def marathon_status(client, missing, lists_hosts):
         "unhealthy": unhealthy[:MAX_REPORTED],
         "unhealthyCount": len(unhealthy),
         "waiting": dict(sorted(waiting_reasons(client).items())[:MAX_REPORTED]) if unhealthy else {},
-        "hosts": hosts_by_id(apps, pods) if lists_hosts else {},
+        "hosts": {name: serving_hosts(app) for name, app in by_id.items()} if lists_hosts else {},
         "constrained": by_constraints(apps, pods),
         "usesVolumes": bool(declaring_volumes(apps, pods)),
         "releasing": sorted(name for release in open_releases(deployments, apps, pods) for name in release["atRisk"]),
-        "deployments": [deployment_summary(item) for item in deployments[:MAX_DEPLOYMENTS]],
+        "deployments": [deployment_summary(item, by_id) for item in deployments[:MAX_DEPLOYMENTS]],
     }
 
 

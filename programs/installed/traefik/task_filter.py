@@ -27,8 +27,9 @@ from programs.installed.traefik.marathon_instances import MarathonInstances
 from programs.installed.traefik.marathon_relay import RelayHandler, RelayServer, bare_event
 from programs.installed.traefik.silent_agents import SilentAgents
 from programs.installed.traefik.task_health import TaskHealth, as_unavailable
-from programs.installed.traefik.task_probes import Json, TaskProbes
+from programs.installed.traefik.task_probes import TaskProbes
 from programs.shared.http_client import OpenResponse
+from programs.shared.marathon_health import Json, has_inherited_results
 
 
 class FilterServer(RelayServer):
@@ -64,6 +65,9 @@ class FilterServer(RelayServer):
         # type: (List[Json]) -> List[Json]
         # Marathon omits an empty list of tasks.
         apps = [dict(app, tasks=app.get("tasks") or []) for app in apps]
+        # Marathon can replace inherited results without an event.
+        if any(has_inherited_results(task) for app in apps for task in app["tasks"]):
+            self.marathon.stale.set()
         with self.lock:
             self.starting = None
             self.health.keep_healthy(apps)

@@ -3,19 +3,17 @@
 import re
 from typing import Dict, List, Optional, Set
 
-from programs.installed.traefik.task_probes import (
+from programs.installed.traefik.task_probes import TaskProbes
+from programs.shared.marathon_health import (
     Json,
-    TaskProbes,
-    ports_of,
+    count_checks,
+    has_inherited_results,
+    health_verdict,
+    is_current,
+    own_results,
+    running_in,
 )
-
-
-def is_current(app, task):
-    # type: (Json, Json) -> bool
-    """Whether a task has the latest definition. Scaling changes the version too, and a rollback returns to an earlier one."""
-    versions = app.get("versionInfo", {}).get("lastConfigChangeAt") or app.get("version"), task.get("version"), app.get("version")
-    first, own, last = [re.sub(r"\D", "", version or "").ljust(17, "0") for version in versions]
-    return all(versions) and first <= own <= last
+from programs.shared.task_checks import ports_of
 
 
 class TaskState(object):
@@ -26,21 +24,20 @@ class TaskState(object):
         # None until Marathon has a verdict.
         self.is_healthy = None  # type: Optional[bool]
         # None if the task's checks are unknown.
-        self.check_count = len(app.get("healthChecks") or []) if is_current(app, task) else None
+        self.check_count = count_checks(app, task) if is_current(app, task) else None
         self.may_have_served = not is_current(app, task) or is_first_answer and not app.get("deployments")
 
     def update(self, app, task):
         # type: (Json, Json) -> None
-        results = [result for result in task.get("healthCheckResults") or [] if result]
-        failed = [result for result in results if not result["alive"]]
-        needed = min(len(app.get("healthChecks") or []), 1) if self.check_count is None else self.check_count
-        if failed:
+        verdict = health_verdict(task, count_checks(app, task) if self.check_count is None else self.check_count)
+        has_failed = not all(result["alive"] for result in own_results(task))
+        if has_failed or has_inherited_results(task):
             self.may_have_served = False
-            # During the grace period, Marathon shows failures without counting them.
-            if self.is_healthy or any(result.get("consecutiveFailures", 1) for result in failed):
-                self.is_healthy = False
-        elif len(results) >= needed:
-            self.is_healthy = True
+        if verdict is not None:
+            self.is_healthy = verdict
+        elif has_failed and self.is_healthy:
+            # A task that has passed its checks gets no second grace period.
+            self.is_healthy = False
 
 
 class TaskHealth(object):
@@ -75,16 +72,16 @@ class TaskHealth(object):
     def serving_tasks(self, app, states):
         # type: (Json, Dict[str, TaskState]) -> List[Json]
         """Adds the application's tasks to `states`."""
-        running = [task for task in app["tasks"] if task.get("state", "TASK_RUNNING") == "TASK_RUNNING"]
         has_readiness = self.respects_readiness and app.get("readinessChecks")
         healthy, doubtful = [], []
-        for task in running:
+        for task in running_in(app):
             state = states[task["id"]] = (self.states or {}).get(task["id"]) or TaskState(app, task, self.states is None)
             state.update(app, task)
             is_new = app["id"] in self.rolling and is_current(app, task)
             is_undecided = state.is_healthy is None
+            may_probe = is_new or has_inherited_results(task) and is_current(app, task)
             # A probe counts until Marathon has a verdict, even if the release ends or a different one follows.
-            if state.is_healthy or is_undecided and self.probes.passes(app, task, "healthChecks", may_start=is_new):
+            if state.is_healthy or is_undecided and self.probes.passes(app, task, "healthChecks", may_start=may_probe):
                 healthy.append(task)
             elif is_undecided and state.may_have_served:
                 doubtful.append(task)

@@ -1,68 +1,23 @@
 """The task filter's own checks of new tasks.
 
 Marathon stops an old task as soon as a new one is healthy, which can be before Traefik has the new one. So during a rolling
-deployment, the filter runs the checks of new tasks too, and much more often than Marathon does.
+deployment, the filter runs the checks of new tasks too, and much more often than Marathon does. It does the same after a
+crash or a drain, because Marathon announces no change of health for an instance that it already takes for healthy.
 """
 
-import socket
-import ssl
 import time
-from typing import Any, Callable, Dict, List, Set, Tuple
+from typing import Callable, Dict, List, Set, Tuple
 
 from programs.installed.background import in_background
-from programs.shared.http_client import request_on
-
-Json = Dict[str, Any]
-Address = Tuple[str, int]
-
-
-def ports_of(app):
-    # type: (Json) -> List[Json]
-    container = app.get("container") or {}
-    docker = container.get("docker") or {}
-    return container.get("portMappings") or docker.get("portMappings") or app.get("portDefinitions") or []
-
-
-def checked_address(app, task, check):
-    # type: (Json, Json, Json) -> Address
-    ports = ports_of(app)
-    if "portName" in check:
-        index = [port.get("name") for port in ports].index(check["portName"])
-    elif check.get("port"):
-        index = [port.get("containerPort", port.get("port")) for port in ports].index(check["port"])
-    else:
-        index = check.get("portIndex", 0)
-    is_on_agent = ["hostPort" in port or "containerPort" not in port for port in ports]
-    if is_on_agent[index]:
-        return task["host"], task["ports"][sum(is_on_agent[:index])]
-    return task["ipAddresses"][0]["ipAddress"], ports[index]["containerPort"]
-
-
-def check_passes(check, address):
-    # type: (Json, Address) -> bool
-    try:
-        connection = socket.create_connection(address, check.get("timeoutSeconds", 20))
-        if "TCP" in check["protocol"]:
-            return True
-        # Marathon and Mesos do not verify the certificates of tasks either.
-        if "HTTPS" in check["protocol"]:
-            connection = ssl._create_unverified_context().wrap_socket(connection)
-        path = "/" + check.get("path", "").lstrip("/")
-        # Some servers refuse HTTP/1.0.
-        response = request_on(connection, "%s:%d" % address, path, {"Connection": "close"}, "1.1")
-        # Closing with unread data would reset the connection, which the task can log as an error.
-        response.stream.read(65536)
-        # Mesos follows redirects, so a redirect proves nothing.
-        return response.status in check.get("httpStatusCodesForReady", range(200, 300))
-    except (EnvironmentError, ValueError):
-        return False
+from programs.shared.marathon_health import Json
+from programs.shared.task_checks import TaskCheck
 
 
 class Probe(object):
     """Repeats the checks of one task until it is stopped."""
 
     def __init__(self, checks, on_change):
-        # type: (List[Tuple[Json, Address]], Callable[[], None]) -> None
+        # type: (List[TaskCheck], Callable[[], None]) -> None
         self.checks = checks
         self.on_change = on_change
         self.has_passed = False
@@ -71,7 +26,7 @@ class Probe(object):
     def repeat(self):
         # type: () -> None
         while not self.is_stopped:
-            has_passed = all(check_passes(check, address) for check, address in self.checks)
+            has_passed = all(each.send(each.check.get("timeoutSeconds", 20)).passes for each in self.checks)
             if has_passed != self.has_passed:
                 self.has_passed = has_passed
                 self.on_change()
@@ -94,7 +49,7 @@ class TaskProbes(object):
             if not may_start or any("COMMAND" in check.get("protocol", "COMMAND") for check in app[kind]):
                 return False
             try:
-                self.running[key] = Probe([(check, checked_address(app, task, check)) for check in app[kind]], self.on_change)
+                self.running[key] = Probe([TaskCheck(app, task, check) for check in app[kind]], self.on_change)
             except (LookupError, ValueError):
                 return False
             in_background(self.running[key].repeat)

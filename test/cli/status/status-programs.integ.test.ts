@@ -62,6 +62,17 @@ const deployment = (minutes: number, fields: object) => ({
   version: new Date(Date.now() - minutes * 60_000),
   ...fields,
 });
+/** The health of each task of an application that is in a release. */
+const releasing = (current: boolean[], outdated: boolean[]) => {
+  const tasks = (version: string, results: boolean[]) => results.map((alive) => ({ version, healthCheckResults: [{ alive }] }));
+  const version = "2026-01-02T00:00Z";
+  return {
+    version,
+    healthChecks: [{}],
+    deployments: [{}],
+    tasks: [...tasks(version, current), ...tasks("2026-01-01T00:00Z", outdated)],
+  };
+};
 const DOCUMENTS: Record<string, object> = {
   "/v2/queue": { queue: [] },
   "/api/v1": {
@@ -81,9 +92,9 @@ const DOCUMENTS: Record<string, object> = {
   "/v2/deployments": [],
   "/v2/apps": {
     apps: [
-      { id: "/checked", instances: 2, tasksRunning: 2, tasksHealthy: 1, healthChecks: [{}] },
-      { id: "/unchecked", instances: 2, tasksRunning: 2, tasksHealthy: 0, healthChecks: [] },
-      { id: "/suspended", instances: 0, tasksRunning: 0, tasksHealthy: 0, healthChecks: [{}] },
+      { id: "/checked", instances: 2, ...releasing([true, false], []) },
+      { id: "/unchecked", instances: 2, tasks: [{}, {}], healthChecks: [] },
+      { id: "/suspended", instances: 0, healthChecks: [{}] },
     ],
   },
   "/v2/pods/::status": [pod("/stable", "STABLE", "STABLE"), pod("/degraded", "STABLE", "DEGRADED")],
@@ -174,7 +185,6 @@ test.each(PYTHONS)(
   async (python) => {
     usePython(python);
     const original = { ...DOCUMENTS };
-    const tasksStats = { withOutdatedConfig: { stats: { counts: { running: 2, healthy: 2 } } } };
     const instance = (status: string, version: string) => ({ status, specReference: `/v2/pods/pod::versions/${version}` });
     const podWith = (id: string, ...instances: object[]) => ({
       id,
@@ -185,7 +195,7 @@ test.each(PYTHONS)(
     const [old, current] = ["2029-01-01T00:00:00.120Z", "2030-01-01T00:00Z"];
     Object.assign(DOCUMENTS, {
       "/slaves": { slaves: [] },
-      "/v2/apps": { apps: [{ id: "/web", instances: 2, tasksRunning: 4, tasksHealthy: 2, healthChecks: [{}], tasksStats }] },
+      "/v2/apps": { apps: [{ id: "/web", instances: 2, ...releasing([false, false], [true, true]) }] },
       "/v2/pods/::status": [
         podWith("/broken", instance("STABLE", old), instance("DEGRADED", current)),
         podWith("/good", instance("STABLE", old), instance("STABLE", current)),
@@ -216,10 +226,9 @@ test.each(PYTHONS)(
 );
 
 test("counts the healthy instances of all versions for the guarded step, and reports persistent volumes", async () => {
-  const tasksStats = { withOutdatedConfig: { stats: { counts: { running: 2, healthy: 2 } } } };
   const original = { ...DOCUMENTS };
   const container = { volumes: [{ persistent: { size: 1 } }] };
-  const apps = [{ id: "/web", instances: 4, tasksRunning: 4, tasksHealthy: 3, healthChecks: [{}], tasksStats, container }];
+  const apps = [{ id: "/web", instances: 4, ...releasing([true, false], [true, true]), container }];
   Object.assign(DOCUMENTS, { "/v2/apps": { apps }, "/v2/pods/::status": [] });
   const running = promisify(execFile)(pythonPath(PYTHONS[0]), ["-c", toServer() + pythonProgram("cli.status.marathon")]);
   running.child.stdin?.end(JSON.stringify({ endpoints: [`http://node-3.${DOMAIN}:8080`], seconds: 0 }));
@@ -230,7 +239,7 @@ test("counts the healthy instances of all versions for the guarded step, and rep
 test.each(PYTHONS)("%s reports the agents with healthy instances", async (python) => {
   const task = (host: string, alive: boolean) => ({ host, healthCheckResults: [{ alive }] });
   const apps = [
-    { id: "/web", instances: 4, tasks: [task("a", true), task("a", true), task("b", false), { host: "c" }] },
+    { id: "/web", instances: 4, healthChecks: [{}], tasks: [task("a", true), task("a", true), task("b", false), { host: "c" }] },
     { id: "/worker", instances: 2, tasks: [{ host: "b" }, { host: "c", state: "TASK_STAGING" }] },
   ];
   const pods = [{ ...pod("/pod"), instances: [{ status: "STABLE", agentHostname: "c" }] }];
@@ -248,12 +257,11 @@ test.each(PYTHONS)("%s counts no instance on an agent that a new leader still wa
   const [here, gone] = [agent(1).hostname, "lost.example.com"];
   const task = (host: string, version: string, alive = true) => ({ host, version, healthCheckResults: [{ alive }] });
   const [older, current] = ["2026-01-01T10:00:00Z", "2026-01-01T10:00:00.1Z"];
-  const app = { instances: 2, healthChecks: [{}], versionInfo: { lastConfigChangeAt: current } };
-  const tasksStats = { withOutdatedConfig: { stats: { counts: { running: 1, healthy: 1 } } } };
+  const app = { instances: 2, healthChecks: [{}], version: current, deployments: [{}] };
   const apps = [
-    { ...app, id: "/web", tasksRunning: 2, tasksHealthy: 2, tasks: [task(here, current), task(gone, current)] },
-    { ...app, id: "/sick", tasksRunning: 2, tasksHealthy: 1, tasks: [task(here, current), task(gone, current, false)] },
-    { ...app, id: "/old", tasksRunning: 2, tasksHealthy: 2, tasksStats, tasks: [task(here, current), task(gone, older)] },
+    { ...app, id: "/web", tasks: [task(here, current), task(gone, current)] },
+    { ...app, id: "/sick", tasks: [task(here, current), task(gone, current, false)] },
+    { ...app, id: "/old", tasks: [task(here, current), task(gone, older)] },
   ];
   const instances = [here, gone].map((agentHostname) => ({ status: "STABLE", agentHostname }));
   const original = { ...DOCUMENTS };

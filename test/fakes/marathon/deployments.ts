@@ -6,6 +6,10 @@ export interface StoredApp {
   /** The definition before its last change. */
   readonly original?: Definition;
   version: number;
+  /** The version of its last change other than scaling. @default - its version */
+  readonly changed?: number;
+  /** The instances that have run since before it was scaled. */
+  readonly earlier?: { readonly count: number; readonly version: number };
   /** The number of polls since its last change. */
   polls: number;
   /** Healthy instances of older versions. A restart replaces them when it finishes, or kills them when it is resumed. */
@@ -14,8 +18,6 @@ export interface StoredApp {
   healthy?: number;
   /** How many of them have no health result, because a new leader has resumed their deployment. */
   forgotten?: number;
-  /** Marathon gives a reverted definition a time in the past, so its statistics show no instance as outdated. */
-  readonly isReverted?: boolean;
   /** Whether its last deployment has finished. */
   isDone?: boolean;
   deployment?: { readonly id: string; readonly action: "Restart" | "Scale"; readonly started: Date };
@@ -36,6 +38,11 @@ export function afterChange(old: StoredApp | undefined, definition: Definition, 
     definition,
     original: old?.definition,
     version,
+    ...(old !== undefined &&
+      !restarts && {
+        changed: old.changed ?? old.version,
+        earlier: { count: instancesOf(old.definition), version: old.version },
+      }),
     polls: 0,
     outdated: instancesOf(definition) === 0 ? 0 : outdated,
     deployment: { id: `deployment-${version}`, action: restarts ? "Restart" : "Scale", started: new Date() },
@@ -67,7 +74,7 @@ export function cancel(services: Map<string, StoredApp>, id: string, version?: n
     } else if (app.original === undefined) {
       services.delete(name);
     } else {
-      services.set(name, { ...afterChange(app, app.original, version), isReverted: true });
+      services.set(name, afterChange(app, app.original, version));
     }
   }
 }

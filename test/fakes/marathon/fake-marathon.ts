@@ -14,7 +14,7 @@ import { History } from "./history";
 import { Election, Leader } from "./leader";
 import { Definition, normalizedApp } from "./normalized-app";
 import { podSchema } from "./pods";
-import { advance, podStatus, Progress, startTime } from "./progress";
+import { advance, podStatus, Progress, tasksOf } from "./progress";
 import { contentErrors, Kind, readRequest, RequestContent } from "./read-request";
 
 /** A request that Marathon received. */
@@ -149,6 +149,9 @@ export class FakeMarathon {
     if (method === "POST" && kind === "apps" && id.endsWith("/restart")) {
       return this.restart(id.slice(0, -"/restart".length), query);
     }
+    if (method === "GET" && kind === "apps" && /\/versions\/\d{4}-/.test(id)) {
+      return [404, { message: "Marathon has deleted this version" }];
+    }
     const reserved = this.reservedRoute(kind, id, method);
     if (reserved !== undefined) {
       return reserved;
@@ -203,33 +206,20 @@ export class FakeMarathon {
   private appResponse(id: string, embeds: (name: string) => boolean): Definition {
     const app = this.apps.get(id) as StoredApp;
     const full = normalizedApp(app.definition, this.version, this.settings.role);
-    const { running, healthy, hosts, isListed = true, attempt = 1, isNew } = advance(app, full, this.progress);
-    const ports = ((full.portDefinitions ?? (full.container as Definition | undefined)?.portMappings ?? []) as unknown[]).map(
-      (_, index) => 31_000 + index,
-    );
+    const progress = advance(app, full, this.progress);
+    const { running, healthy, isListed = true } = progress;
     const hasChecks = Boolean((full.healthChecks as unknown[] | undefined)?.length);
     const hasResults = hasChecks && !this.leader.isStarting;
     const old = { running: app.outdated, healthy: hasResults ? app.outdated : 0 };
     return {
       ...full,
       version: versionTime(app.version),
+      versionInfo: { lastConfigChangeAt: versionTime(app.changed ?? app.version) },
       tasksStaged: (full.instances as number) - running,
       tasksRunning: running + old.running,
       tasksHealthy: (hasResults ? healthy - (app.forgotten ?? 0) : 0) + old.healthy,
-      [lt(this.version, "1.9.0") ? "taskStats" : "tasksStats"]: embeds("taskStats")
-        ? { withOutdatedConfig: old.running > 0 && app.isReverted !== true ? { stats: { counts: old } } : undefined }
-        : undefined,
       tasksUnhealthy: 0,
-      tasks: embeds("tasks")
-        ? hosts.map((host) => ({
-            id: `${id.slice(1)}.instance-${app.version}-${host}._app.${attempt}`,
-            startedAt: startTime(isNew),
-            host,
-            ports,
-            state: "TASK_RUNNING",
-            version: versionTime(app.version),
-          }))
-        : undefined,
+      tasks: embeds("tasks") ? tasksOf(app, full, progress, hasResults) : undefined,
       deployments: app.deployment === undefined || !isListed ? [] : [{ id: app.deployment.id }],
       lastTaskFailure: this.lastTaskFailure,
     };
@@ -352,7 +342,16 @@ export class FakeMarathon {
       return locked;
     }
     const deployment = { id: `deployment-${++this.lastVersion}`, action: "Restart" as const, started: new Date() };
-    this.apps.set(id, { ...app, original: app.definition, version: this.lastVersion, polls: 0, forgotten: 0, deployment });
+    this.apps.set(id, {
+      ...app,
+      original: app.definition,
+      version: this.lastVersion,
+      changed: undefined,
+      earlier: undefined,
+      polls: 0,
+      forgotten: 0,
+      deployment,
+    });
     return [200, { deploymentId: deployment.id }];
   }
 

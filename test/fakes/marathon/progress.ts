@@ -38,6 +38,40 @@ export function advance(app: StoredApp, definition: Definition, progressOf: Prog
   };
 }
 
+/** The version of an instance. Scaling keeps the instances that run. */
+const versionAt = ({ earlier, version }: StoredApp, index: number) =>
+  (index < (earlier?.count ?? 0) ? earlier?.version : version) as number;
+
+/** The running tasks of an application. The outdated ones come last, and have a version that Marathon has deleted. */
+export function tasksOf(
+  app: StoredApp,
+  full: Definition,
+  progress: ReturnType<typeof advance>,
+  hasResults: boolean,
+): Definition[] {
+  const { hosts, healthy, attempt = 1, isNew } = progress;
+  const declared = (full.portDefinitions ?? (full.container as Definition | undefined)?.portMappings ?? []) as unknown[];
+  const checks = hasResults ? ((full.healthChecks ?? []) as unknown[]) : [];
+  const task = (instance: string, host: string, version: number, startedAt: string, isHealthy: boolean) => ({
+    id: `${String(full.id).slice(1)}.instance-${version}-${instance}`,
+    startedAt,
+    host,
+    ports: declared.map((_, index) => 31_000 + index),
+    state: "TASK_RUNNING",
+    version: versionTime(version),
+    healthCheckResults: isHealthy
+      ? checks.map(() => ({ alive: true, consecutiveFailures: 0, firstSuccess: startedAt, lastSuccess: startedAt }))
+      : [],
+  });
+
+  return [
+    ...hosts.map((host, index) =>
+      task(`${host}._app.${attempt}`, host, versionAt(app, index), startTime(isNew), index < healthy - (app.forgotten ?? 0)),
+    ),
+    ...Array.from({ length: app.outdated }, (_, index) => task(`${index}._app.1`, "agent-0001", 0, startTime(), true)),
+  ];
+}
+
 export function podStatus(id: string, pod: StoredApp, marathonVersion: string, progressOf: ProgressOf): Definition {
   const spec = normalizedPod(pod.definition, marathonVersion);
   const {
@@ -56,7 +90,7 @@ export function podStatus(id: string, pod: StoredApp, marathonVersion: string, p
     id,
     spec: { ...spec, version: versionTime(pod.version) },
     instances: [
-      ...hosts.map((host, index) => instance(host, index < healthy, pod.version)),
+      ...hosts.map((host, index) => instance(host, index < healthy, versionAt(pod, index))),
       ...Array.from({ length: pod.outdated }, () => instance("agent-0001", true, 0)),
     ],
     terminationHistory: [],

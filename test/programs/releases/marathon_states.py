@@ -21,22 +21,27 @@ READY_LEADER = {
     "GET /v2/deployments": [],
     "GET /v2/queue": {"queue": []},
     "GET /v2/info": {"marathon_config": {"mesos_leader_ui_url": "http://master.invalid"}},
+    # Each version has a different definition.
+    **{
+        f"GET /v2/apps{name}/versions/{version}": {"cmd": version, "version": version}
+        for name in ("/web", "/a", "/b")
+        for version in (OLD, NEW, LATER)
+    },
 }
 UNREGISTERED: Json = {"marathon_config": {}}
 
 
-def app(running: int = 2, healthy: int = 2, outdated: int = 0, **fields: Any) -> Json:
-    """`running` and `healthy` count the instances of the version NEW. The outdated ones are healthy."""
+def app(running: int = 2, healthy: int = 2, outdated: int = 0, failing: int = 0, **fields: Any) -> Json:
+    """`running`, `healthy`, and `failing` count the instances of the version NEW. The outdated ones are healthy."""
+    results = [[{"alive": True}]] * healthy + [[{"alive": False}]] * failing + [[]] * running
+    tasks = [{"version": NEW, "healthCheckResults": each} for each in results[:running]]
     return {
         "id": "/web",
         "instances": 2,
         "version": NEW,
         "versionInfo": {"lastConfigChangeAt": NEW},
         "healthChecks": [{"protocol": "MESOS_HTTP"}],
-        "tasksRunning": running + outdated,
-        "tasksHealthy": healthy + outdated,
-        "tasksUnhealthy": 0,
-        "tasksStats": {"withOutdatedConfig": {"stats": {"counts": {"running": outdated, "healthy": outdated}}}},
+        "tasks": tasks + [{"version": OLD, "healthCheckResults": [{"alive": True}]}] * outdated,
         **fields,
     }
 
@@ -62,15 +67,16 @@ def pod(*instances: Json, **fields: Any) -> Json:
 
 
 def pod_instance(status: str = "STABLE", **fields: Any) -> Json:
-    return {"id": "i1", "status": status, "agentHostname": "agent-1", "specReference": NEW, **fields}
+    return {"id": "i1", "status": status, "agentHostname": "agent-1", "specReference": "/v2/pods/pod::versions/" + NEW, **fields}
 
 
 def container(ending: str, **fields: Any) -> Json:
     return {"containerId": "pod.instance-0a1b2c3d-0000-0000-0000-0123456789ab." + ending, **fields}
 
 
-def read_request(kind: str, *embed: str) -> str:
+def read_request(kind: str) -> str:
     """The request with which the programs read /web, /pod, or the group /shop."""
+    embed = ("counts", "deployments", "lastTaskFailure", "tasks")
     if kind == "pods":
         return "GET /v2/pods/pod::status"
     if kind == "apps":
@@ -81,7 +87,6 @@ def read_request(kind: str, *embed: str) -> str:
 
 
 IDS = {"apps": "/web", "groups": "/shop", "pods": "/pod"}
-STATUS_FIELDS = ("counts", "deployments", "lastTaskFailure", "taskStats")
 
 
 def group(*apps: Json) -> Json:

@@ -2,8 +2,10 @@ from marathon_states import Json
 from program_case import ProgramCase, new_step
 
 from programs.api.frameworks.framework_client import FrameworkClient
+from programs.api.frameworks.marathon_counts import POD_CHECKS
 from programs.api.releases.launch_queue import waiting_reason, waiting_reasons
-from programs.api.releases.release_advice import failure_advice, health_advice, lacks_image
+from programs.api.releases.release_advice import describe_answer, failure_advice, health_advice, lacks_image
+from programs.shared.task_checks import CheckAnswer
 
 PULL = "Failed to launch container: Failed to run 'docker -H unix:///var/run/docker.sock pull shop:2': "
 MAPPED = {"container": {"portMappings": [{"containerPort": 80}, {"containerPort": 0}]}}
@@ -58,7 +60,7 @@ class FailureAdvice(ProgramCase):
 class HealthAdvice(ProgramCase):
     def test_names_the_address_of_the_first_network_check(self):
         self.assert_results(
-            lambda app, checks: health_advice({**app, "healthChecks": checks}, False)[0].split("the program must listen on ")[1],
+            lambda app, checks: health_advice({**app, "healthChecks": checks}, None, False)[0].split("the program must listen on ")[1],
             [
                 ({}, [{}], "0.0.0.0:$PORT0, and answer GET /"),
                 ({}, [{"protocol": "MESOS_HTTP", "path": "/up", "portIndex": 1}], "0.0.0.0:$PORT1, and answer GET /up"),
@@ -73,11 +75,55 @@ class HealthAdvice(ProgramCase):
     def test_names_the_timeout_only_if_it_is_fixed(self):
         listen, slow = "the program must listen on 0.0.0.0:$PORT0", "if it only starts slowly, raise gracePeriod in healthChecks"
         app = {"healthChecks": [{"protocol": "TCP"}]}
-        self.assert_results(health_advice, [(app, False, [listen, slow]), (app, True, [listen, slow + ", and timeout"])])
+        self.assert_results(health_advice, [(app, None, False, [listen, slow]), (app, None, True, [listen, slow + ", and timeout"])])
 
     def test_is_empty_without_a_network_check(self):
-        for app in ({}, {"healthChecks": True}, {"healthChecks": [{"protocol": "COMMAND"}]}):
-            self.assertEqual(health_advice(app, True), [])
+        for app in ({}, {"healthChecks": POD_CHECKS}, {"healthChecks": [{"protocol": "COMMAND"}]}):
+            self.assertEqual(health_advice(app, None, True), [])
+
+    def advice(self, answer, env, protocol="MESOS_HTTP"):
+        return health_advice({"healthChecks": [{"protocol": protocol}], "env": env}, answer, False)[0]
+
+    def test_an_answer_replaces_the_guess(self):
+        login, slow = "choose a path for the check that exists, and needs no login", "if it only starts slowly, raise gracePeriod in healthChecks"
+        host = "Mesos sends the host name 127.0.0.1; let the program accept it, for example in Django's ALLOWED_HOSTS"
+        self.assert_results(
+            self.advice,
+            [
+                (CheckAnswer(status=300), {}, "Mesos follows the redirect; let the check's path answer without one, also over plain HTTP"),
+                (CheckAnswer(status=400), {}, host),
+                (CheckAnswer(status=421), {}, host),
+                (CheckAnswer(status=400), {}, "HTTP", login),
+                (CheckAnswer(status=404), {}, login),
+                (CheckAnswer(status=500), {}, slow),
+                (CheckAnswer(True, 200), {}, "it answers other machines, but Mesos checks it at 127.0.0.1; let it listen on 0.0.0.0"),
+                (CheckAnswer(is_refused=True), {}, "the program must listen on 0.0.0.0:$PORT0, and answer GET /"),
+            ],
+        )
+
+    def test_names_a_proxy_that_curl_would_use(self):
+        proxy = "http://proxy.invalid"
+        self.assert_results(
+            lambda env: "no_proxy" in self.advice(CheckAnswer(True, 200), env),
+            [
+                ({"http_proxy": proxy}, True),
+                ({"ALL_PROXY": proxy, "no_proxy": "localhost"}, True),
+                ({"HTTP_PROXY": proxy, "https_proxy": proxy}, False),
+                ({"http_proxy": proxy, "NO_PROXY": "localhost,127.0.0.1"}, False),
+                ({"http_proxy": proxy, "no_proxy": "*"}, False),
+            ],
+        )
+
+    def test_describes_an_answer_without_its_query_or_control_characters(self):
+        self.assert_results(
+            lambda answer: describe_answer({"path": "/up"}, answer),
+            [
+                (CheckAnswer(status=400), "GET /up returns HTTP 400"),
+                (CheckAnswer(status=301, location="https://a/\x1bb?token=1"), "GET /up returns HTTP 301 to https://a/?b"),
+                (CheckAnswer(is_refused=True), "the port of the health check refuses connections"),
+                (CheckAnswer(), ""),
+            ],
+        )
 
 
 def offers(*filters: tuple[str, int, int]) -> Json:

@@ -1,20 +1,21 @@
-from marathon_states import LATER, NEW, OLD, Json, app, container, failure, pod, pod_instance, task, without
-from program_case import START, ProgramCase, new_step
+from marathon_states import LATER, NEW, OLD, Json, app, container, failure, pod, pod_instance, task
+from program_case import START, ProgramCase
 
-from programs.api.releases.release_failures import Failures, is_of_earlier_release, pod_attempts, pod_failure
-from programs.api.releases.release_watch import Watch
+from programs.api.frameworks.marathon_counts import pod_as_application
+from programs.api.releases.release_failures import Failures, pod_failure
+from programs.shared.marathon_health import Blame
 
 
 def followed(*polls: Json) -> Failures:
-    failures = Failures(Watch(new_step()))
+    failures = Failures(Blame(50))
     for state in polls:
-        failures.update(state)
+        failures.update(failures.blame.share_of(state))
     return failures
 
 
 def reports(*polls: Json) -> list[bool]:
     failures = followed()
-    return [failures.update(state) for state in polls]
+    return [failures.update(failures.blame.share_of(state)) for state in polls]
 
 
 class Pods(ProgramCase):
@@ -22,19 +23,22 @@ class Pods(ProgramCase):
         earlier = {"instanceID": "i0", "terminatedAt": OLD, "startedAt": OLD}
         ended = container("server.2", lastKnownState="TaskFailed")
         latest = {"instanceID": "i1", "terminatedAt": LATER, "startedAt": NEW, "message": "exited", "containers": [ended]}
+        found = {"taskId": ended["containerId"], "host": "agent-1", "slaveId": "s1", "container": "server", "state": "TASK_FAILED"}
         self.assertEqual(
-            pod_failure(pod(pod_instance(), terminationHistory=[earlier, latest])),
-            {"host": "agent-1", "container": "server", "state": "TASK_FAILED", "message": "exited", "version": NEW},
+            pod_failure(pod(pod_instance(agentId="s1"), terminationHistory=[earlier, latest])),
+            {**found, "message": "exited", "timestamp": LATER, "version": NEW},
         )
-        self.assertEqual(
-            pod_failure({"terminationHistory": [earlier]}),
-            {"host": None, "container": None, "state": "", "message": None, "version": OLD},
+
+    def test_an_instance_that_is_gone_has_the_version_of_its_start(self):
+        self.assert_results(
+            lambda at: pod_failure(pod(terminationHistory=[{"instanceID": "i0", "terminatedAt": at, "startedAt": at}]))["version"],
+            [(OLD, OLD), (LATER, NEW)],
         )
 
     def test_reports_an_instance_whose_containers_have_all_finished(self):
         finished, running = {"status": "TASK_FINISHED", "statusSince": NEW}, {"status": "TASK_RUNNING"}
         message = "All containers exited with status 0, but a pod must keep running"
-        found = {"host": "agent-1", "state": "TASK_FINISHED", "message": message, "version": NEW}
+        found = {"host": "agent-1", "state": "TASK_FINISHED", "message": message, "timestamp": NEW, "version": NEW}
         self.assert_results(
             lambda instance: pod_failure(pod(instance)),
             [
@@ -45,25 +49,20 @@ class Pods(ProgramCase):
             ],
         )
 
-    def test_reads_the_attempt_from_the_id_of_a_container(self):
-        self.assert_results(
-            lambda containers: pod_attempts(pod(pod_instance(containers=containers))),
-            [([container("server.12")], {"i1": 12}), ([container("server")], {}), ([{}], {})],
-        )
+    def test_each_attempt_of_a_young_instance_is_a_restart(self):
+        def polls(since):
+            attempts = [[container("web.1"), container("db.1")], [container("db.1"), container("web.1")], [], [container("db.2")]]
+            return [pod_as_application(pod(pod_instance(statusSince=since, containers=each)), []) for each in attempts]
+
+        self.assertEqual(reports(*polls(None)), [False, False, True, False])
+        self.assertEqual(reports(*polls(OLD)), [False] * 4)
 
 
 class RecordedFailures(ProgramCase):
-    def test_a_version_before_the_last_change_is_an_earlier_release(self):
-        self.assert_results(
-            is_of_earlier_release,
-            [
-                ({"version": OLD}, app(), True),
-                ({"version": NEW}, app(), False),
-                ({"version": LATER}, app(), False),
-                ({}, app(), False),
-                ({"version": OLD}, without(app(), "versionInfo"), False),
-            ],
-        )
+    def test_the_crash_of_a_task_that_has_passed_its_watch_does_not_count(self):
+        for started, counts in [(-50, False), (-49, True)]:
+            polls = [app(tasks=[task("a", started=started, alive=True)]), app(tasks=[]), app(lastTaskFailure=failure("a"))]
+            self.assertEqual(reports(*polls), [False, counts, counts])
 
     def test_reports_each_new_failure_once(self):
         first, second = app(lastTaskFailure=failure("new.1")), app(lastTaskFailure=failure("new.2"))
@@ -107,7 +106,7 @@ class Restarts(ProgramCase):
     def test_counts_the_young_tasks_that_end(self):
         a, b, c = task("a"), task("b"), task("c")
         self.assert_results(
-            lambda before, after: followed(app(tasks=before), app(tasks=after)).restarts(),
+            lambda before, after: followed(app(tasks=before), app(tasks=after)).restarts,
             [
                 ([a, b], [a, b], 0),
                 ([a, b], [a, c], 1),
@@ -126,11 +125,11 @@ class Restarts(ProgramCase):
 
     def test_adds_up_the_restarts_of_all_polls(self):
         polls = [app(tasks=[task(name)]) for name in "abbc"]
-        self.assertEqual((reports(*polls), followed(*polls).restarts()), ([False, True, False, True], 2))
+        self.assertEqual((reports(*polls), followed(*polls).restarts), ([False, True, False, True], 2))
 
-    def test_counts_the_attempts_of_a_starting_pod_since_the_first_poll(self):
-        polls = [app(0, 0, attempts=each) for each in ({"i1": 3}, {}, {"i1": 5, "i2": 1}, {"i2": 2})]
-        self.assertEqual((reports(*polls), followed(*polls).restarts()), ([False, False, True, True], 3))
+    def test_remembers_the_task_that_has_ended_last(self):
+        self.assertEqual(followed(app(tasks=[task("a")]), app(tasks=[])).last_ended, task("a"))
+        self.assertEqual(followed(app(tasks=[task("a")]), app(tasks=[], lastTaskFailure=failure("a"))).last_ended, failure("a"))
 
 
 class Health(ProgramCase):
@@ -150,4 +149,4 @@ class Health(ProgramCase):
 
     def test_remembers_a_failed_check(self):
         self.assertFalse(followed(app(2, 1)).has_failed_check)
-        self.assertTrue(followed(app(2, 1, tasksUnhealthy=1), app()).has_failed_check)
+        self.assertTrue(followed(app(2, 1, failing=1), app()).has_failed_check)

@@ -28,7 +28,7 @@ VOLUME = {"volumes": [{"persistent": {"size": 1}}]}
 RESTART = {"actions": [{"action": "RestartApplication", "app": "/web"}]}
 RELEASE = {"id": "d1", "affected": ["/web"], "atRisk": ["/web"], "hasVolumes": False, "newHealthy": 1, "age": 41}
 
-LIST_APPS = "GET /v2/apps?embed=apps.counts&embed=apps.taskStats"
+LIST_APPS = "GET /v2/apps?embed=apps.deployments&embed=apps.tasks"
 READ_WEB = "GET /v2/apps/web?embed=app.tasks"
 WIPE = "POST /v2/tasks/delete?wipe=true"
 RESTORE = "PUT /v2/apps/web?force=true&partialUpdate=true"
@@ -106,7 +106,8 @@ class RollingBack(ProgramCase):
 
     def wiped(self, checks, instances):
         self.answers[WIPE] = {}
-        tasks = [task("old", OLD, alive=False), task("good", alive=True), task("bad1", alive=False), task("bad2")]
+        good = task("good", healthCheckResults=[{"alive": True}] * len(checks or []))
+        tasks = [task("old", OLD, alive=False), good, task("bad1", alive=False), task("bad2")]
         remove_broken_surplus(FrameworkClient(new_step()), app(healthChecks=checks, instances=instances, tasks=tasks))
         return self.writes
 

@@ -3,8 +3,8 @@ from typing import Any
 from marathon_states import (
     DEPLOYING,
     IDS,
+    LATER,
     READY_LEADER,
-    STATUS_FIELDS,
     UNREGISTERED,
     Json,
     answer_with,
@@ -20,13 +20,14 @@ from program_case import LOST, START, ProgramCase, in_turn, new_step
 
 from programs.api.frameworks.marathon_client import MarathonResource
 from programs.api.releases.deployment_status import Progress
+from programs.shared.marathon_health import Blame
 
 RESTART = "POST /v2/apps/web/restart?force=false"
 MISSING_IMAGE = "Failed to run 'docker pull shop:2': manifest unknown"
 
 
 def healthy_since(second: int, **fields: Any) -> Json:
-    return app(tasks=[task("a", started=second, alive=True)], **fields)
+    return app(tasks=[task(name, started=second, alive=True) for name in "ab"], **fields)
 
 
 SETTLED = healthy_since(-900)
@@ -40,11 +41,11 @@ def crashes(*seconds: int, message: str = "exited", healthy: int = 0, **fields: 
 class ProgressCase(ProgramCase):
     """The program polls every 2 seconds, and needs two good polls. The timeout is 200 seconds, and the watch lasts 60."""
 
-    def progress(self, states, kind="apps", gives_up=False, **config):
+    def progress(self, states, kind="apps", gives_up=False, blames=None, **config):
         read = self.over_time({second: answer_with(kind, state) for second, state in states.items()})
-        self.answers = {**READY_LEADER, read_request(kind, *STATUS_FIELDS, "tasks"): read, RESTART: {}}
+        self.answers = {**READY_LEADER, read_request(kind): read, RESTART: {}}
         resource = MarathonResource(new_step(kind=kind, id=IDS[kind], seconds=200, **config))
-        return Progress(resource, config.get("maxSeconds", 200), gives_up)
+        return Progress(resource, config.get("maxSeconds", 200), gives_up, blames)
 
     def outcome(self, states, **options):
         """The second in which the wait ends, and its verdict."""
@@ -70,12 +71,13 @@ class Waiting(ProgressCase):
         self.assertEqual(self.printed(), ["/web: watching for 60 s whether the new instances keep running"])
 
     def test_watches_again_after_a_crash_or_a_late_deployment(self):
+        scaled_up = app(instances=3, tasks=[*healthy_since(-40)["tasks"], task("added", started=10, alive=True)])
         self.assert_results(
             self.outcome,
             [
                 ({0: healthy_since(0), 20: healthy_since(20, lastTaskFailure=failure())}, (82, "healthy")),
                 ({0: SETTLED, 2: app(0, 0, outdated=2, deployments=DEPLOYING), 20: healthy_since(20)}, (82, "healthy")),
-                ({0: healthy_since(-40), 10: app(tasks=[task("a", started=-40), task("scaled", started=10)])}, (22, "healthy")),
+                ({0: healthy_since(-40), 10: scaled_up}, (22, "healthy")),
             ],
         )
 
@@ -109,7 +111,7 @@ class Waiting(ProgressCase):
             [
                 ({50: app(1, 0)}, (250, verdict)),
                 (crashes(50, 80), (250, verdict)),
-                (crashes(50, tasksUnhealthy=1), (200, verdict)),
+                ({0: app(1, 0, failing=1), **crashes(50)}, (200, verdict)),
             ],
         )
 
@@ -127,6 +129,32 @@ class Waiting(ProgressCase):
     def test_does_not_give_up_on_a_release_that_makes_progress(self):
         states = {0: app(0, 0), **crashes(10, 40), 50: app(1, 1), **crashes(70, healthy=1), 80: healthy_since(80)}
         self.assertEqual(self.outcome(states, gives_up=True), (142, "healthy"))
+
+
+class Scaling(ProgressCase):
+    """Two instances have run before, and one of them crashes every 20 seconds."""
+
+    def states(self, added_from):
+        def state(second):
+            earlier = [task("a", started=-900, alive=True), task(f"b.{second}", started=second)]
+            added = [task("added", LATER, started=added_from, alive=True)] if second >= added_from else []
+            return app(instances=3, version=LATER, tasks=earlier + added, lastTaskFailure=failure(f"b.{second - 20}"))
+
+        return {second: state(second) for second in range(0, 400, 20)}
+
+    def test_only_the_added_instances_must_keep_running(self):
+        self.assert_results(
+            lambda added_from, blames: self.outcome(self.states(added_from), gives_up=True, blames=blames),
+            [
+                (100, {"/web": Blame(60, SETTLED, 1)}, (162, "healthy")),
+                (999, {"/web": Blame(60, SETTLED, 1)}, (200, "timed out after 200 s")),
+                (100, None, (82, "instances keep failing")),
+            ],
+        )
+
+    def test_counts_only_the_added_instances(self):
+        self.outcome(self.states(100), blames={"/web": Blame(60, SETTLED, 1)})
+        self.assertEqual(self.printed()[0], "/web: 0 of 1 additional instances started, 0 healthy")
 
 
 class Restarting(ProgressCase):
@@ -180,7 +208,7 @@ class Restarting(ProgressCase):
             self.after_election,
             [
                 (app(2, 1), (["restarting /web, because Marathon's new leader has lost its health results"], 252)),
-                (app(2, 1, tasksUnhealthy=1), ([], 200)),
+                (app(2, 1, failing=1), ([], 200)),
                 (app(outdated=1), (["restarting /web, because a canceled deployment did not finish it"], 200)),
             ],
         )

@@ -4,7 +4,6 @@ from marathon_states import (
     NEW,
     OLD,
     READY_LEADER,
-    STATUS_FIELDS,
     UNREGISTERED,
     answer_with,
     app,
@@ -19,23 +18,30 @@ from marathon_states import (
 from program_case import LOST, ProgramCase, in_turn, new_step
 
 from programs.api.frameworks.marathon_client import MarathonResource
-from programs.api.releases.rollback import lacks_results, roll_back, working_version
+from programs.api.releases import rollback
+from programs.api.releases.rollback import lacks_results, working_version
 
-SETTLED = app(tasks=[task("a", started=-900, alive=True)])
+SETTLED = app(tasks=[task(name, started=-900, alive=True) for name in "ab"])
 STABLE_POD = pod(pod_instance(statusSince=stamp(-900)))
 DATABASES = [app(id=name, container={"volumes": [{"persistent": {"size": 1}}]}) for name in ("/shop/a", "/shop/b")]
+
+COMPARISON = {"comparison": {"cmd": None}, "decided": {}}
 
 RESTORE = "PUT /v2/apps/web?force=false&partialUpdate=true"
 TARGET = f"/web to its version {OLD}"
 HEALTHY = [f"rolled back {TARGET}, which is healthy; the next apply tries the release again"]
 
 
+def roll_back(resource, previous, is_foreign=lambda current: False):
+    return rollback.roll_back(resource, {"id": resource.id, "instances": 2, **previous}, is_foreign)
+
+
 class RollbackCase(ProgramCase):
     def resource(self, kind, states, **config):
         read = self.over_time({second: answer_with(kind, state) for second, state in states.items()})
-        reads = {read_request(kind, *STATUS_FIELDS): read, read_request(kind, *STATUS_FIELDS, "tasks"): read}
+        reads = {read_request(kind): read}
         self.answers = {**READY_LEADER, **reads, RESTORE: {}}
-        return MarathonResource(new_step(**{"kind": kind, "id": IDS[kind], "merges": False, **config}))
+        return MarathonResource(new_step(**{"kind": kind, "id": IDS[kind], "merges": False, **COMPARISON, **config}))
 
 
 class WorkingVersion(RollbackCase):
@@ -45,8 +51,8 @@ class WorkingVersion(RollbackCase):
             [
                 (app(2, 0), True),
                 (app(2, 1), False),
-                (app(2, 0, tasksUnhealthy=1), False),
-                (app(2, 1, tasksUnhealthy=1), False),
+                (app(2, 0, failing=1), False),
+                (app(2, 1, failing=1), False),
                 (app(0, 0), False),
                 (app(2, 0, healthChecks=[]), False),
                 (app(2, 0, deployments=DEPLOYING), False),
@@ -59,7 +65,7 @@ class WorkingVersion(RollbackCase):
             lambda kind, state: working_version(self.resource(kind, {0: state})),
             [
                 ("apps", app(2, 1), app(2, 1)),
-                ("apps", app(2, 0, tasksUnhealthy=2), None),
+                ("apps", app(2, 0, failing=2), None),
                 ("apps", None, None),
                 ("groups", suspended, suspended),
                 ("groups", group(app(id="/a"), app(0, 0, id="/b")), None),
@@ -95,7 +101,7 @@ class Rollback(RollbackCase):
             ("apps", SETTLED, False, RESTORE, {"version": OLD}),
             ("apps", SETTLED, True, "PUT /v2/apps/web?force=false", {"version": OLD}),
             ("groups", group(SETTLED), False, "PUT /v2/groups/shop?force=false", {"version": OLD}),
-            ("pods", STABLE_POD, False, "PUT /v2/pods/pod?force=false", {"id": "/pod"}),
+            ("pods", STABLE_POD, False, "PUT /v2/pods/pod?force=false", {"id": "/pod", "instances": 2}),
         ]:
             with self.case(request):
                 resource = self.resource(kind, {0: state}, merges=merges)
@@ -108,8 +114,32 @@ class Rollback(RollbackCase):
         resource = self.resource("apps", {0: SETTLED})
         self.answers[RESTORE] = in_turn(LOST, {})
 
-        self.assertEqual(roll_back(resource, {"version": OLD}), HEALTHY)
+        self.assertEqual(roll_back(resource, {"version": OLD, "cmd": "good"}), HEALTHY)
         self.assertEqual((len(self.writes), self.printed()), (2, [f"the release is not healthy; rolling back {TARGET}"]))
+
+    def test_does_not_repeat_a_request_that_has_lost_only_its_response(self):
+        resource = self.resource("apps", {0: {**SETTLED, "cmd": "broken"}, 1: {**SETTLED, "cmd": "good"}})
+        self.answers[RESTORE] = LOST
+
+        lines = roll_back(resource, {"version": OLD, "cmd": "good"}, lambda current: current["cmd"] != "broken")
+        self.assertEqual((lines, len(self.writes)), (HEALTHY, 1))
+
+    def test_leaves_a_newer_release(self):
+        lines = roll_back(self.resource("apps", {0: SETTLED}), {"version": OLD}, lambda current: True)
+        self.assertEqual((lines, self.writes), (["no rollback, because a different release has changed /web meanwhile"], []))
+
+    def test_replaces_its_own_deployment_but_not_one_that_starts_at_the_last_moment(self):
+        forced = RESTORE.replace("force=false", "force=true")
+        lock = {"id": "d1", "affectedApps": ["/web"]}
+        for name, listed, later, writes in [
+            ("own", [[lock]], "broken", [RESTORE, forced]),
+            ("newer", [[], [], [lock]], "repair", [RESTORE]),
+        ]:
+            with self.case(name):
+                resource = self.resource("apps", {0: {**SETTLED, "cmd": "broken"}, 1: {**SETTLED, "cmd": later}})
+                self.answers.update({"GET /v2/deployments": in_turn(*listed), RESTORE: (409, {"deployments": [lock]}), forced: {}})
+                roll_back(resource, {"version": OLD}, lambda current: current["cmd"] != "broken")
+                self.assertEqual([request for request, _ in self.writes], writes)
 
     def test_outlasts_an_election_that_is_longer_than_the_timeout(self):
         resource = self.resource("apps", {0: None, 150: SETTLED})

@@ -3,6 +3,7 @@ from typing import Any
 from marathon_states import (
     DEPLOYING,
     NEW,
+    OLD,
     READY_LEADER,
     Json,
     app,
@@ -11,7 +12,6 @@ from marathon_states import (
     group,
     pod,
     pod_instance,
-    read_request,
     stamp,
     task,
     without,
@@ -19,32 +19,27 @@ from marathon_states import (
 from program_case import ProgramCase, new_step
 
 from programs.api.frameworks.marathon_client import MarathonResource
-from programs.api.releases.deployment_status import (
-    is_ready,
-    lacks_room,
-    log_addresses,
-    may_have_lost_results,
-    pending_lines,
-    status_lines,
-    statuses,
-)
-from programs.api.releases.release_failures import Failures
-from programs.api.releases.release_watch import Watch
+from programs.api.releases.deployment_status import is_ready, log_addresses, statuses
+from programs.api.releases.release_report import Findings, lacks_room, may_have_lost_results, pending_lines, status_lines
+from programs.api.releases.task_output import TaskOutput
+from programs.shared.marathon_health import Blame
+from programs.shared.task_checks import CheckAnswer
 
 NO_SPARE = {"upgradeStrategy": {"maximumOverCapacity": 0}, "deployments": DEPLOYING}
 DELAYED = {"delay": {"timeLeftSeconds": 1}}
 
 LAST_FAILURE = "last failure: TASK_FAILED Command exited with status 1"
-RESTARTED = "instances ended and started again%s; read their output with logs /web --previous"
+RESTARTED = "instances ended and started again%s; read their output with logs /web --task %s"
 HEALTH_ADVICE = [
     "the program must listen on 0.0.0.0:$PORT0, and answer GET /",
     "if it only starts slowly, raise gracePeriod in healthChecks, and timeout",
 ]
 
 
-def restarting(count: int, *counts: int, **fields: Any) -> list[Json]:
-    """The polls of an application whose new task is replaced several times."""
-    return [app(*counts, tasks=[task(str(attempt))], **fields) for attempt in range(count + 1)]
+def restarting(count: int, alive: bool | None = True, **fields: Any) -> list[Json]:
+    """The polls of an application whose second task is replaced several times. Without `alive`, it has only that one."""
+    others = [task("first", alive=True)] if alive else []
+    return [app(tasks=[*others, task(str(attempt), alive=alive)], **fields) for attempt in range(count + 1)]
 
 
 class Conditions(ProgramCase):
@@ -76,7 +71,7 @@ class Conditions(ProgramCase):
                 (app(2, 1, healthChecks=[{"protocol": "TCP"}, {"protocol": "COMMAND"}]), True),
                 (app(2, 1, healthChecks=[{}]), False),
                 (app(2, 1, deployments=DEPLOYING), False),
-                (app(2, 1, tasksUnhealthy=1), False),
+                (app(2, 1, failing=1), False),
                 (app(2, 2), False),
                 (app(1, 0), False),
             ],
@@ -91,7 +86,7 @@ class Statuses(ProgramCase):
             [("groups", group(b, a), [a, b]), ("apps", a, [a]), ("apps", None, [])],
         )
 
-    def test_a_pod_has_its_failure_its_attempts_and_its_stable_times(self):
+    def test_a_pod_has_its_failure_and_a_task_for_each_instance(self):
         self.answers = READY_LEADER
         stable = pod_instance(statusSince=stamp(-5), containers=[container("server.2")])
         ended = {"instanceID": "i2", "terminatedAt": NEW, "startedAt": NEW, "message": "exited"}
@@ -99,19 +94,42 @@ class Statuses(ProgramCase):
 
         [status] = statuses(MarathonResource(new_step(kind="pods")), current)
         self.assertEqual(status["lastTaskFailure"]["message"], "exited")
-        self.assertEqual((status["attempts"], status["stableSince"]), ({"i1": 2}, [stamp(-5)]))
+        self.assertEqual(
+            [(each.get("id"), each["state"], each["startedAt"]) for each in status["tasks"]],
+            [(container("server.2")["containerId"], "TASK_RUNNING", stamp(-5)), (None, "TASK_STAGING", stamp(0))],
+        )
+
+    def equal_versions(self, old_definition, fields):
+        self.answers = {**READY_LEADER, f"GET /v2/apps/web/versions/{OLD}": old_definition}
+        [status] = statuses(MarathonResource(new_step()), app(outdated=1, **fields))
+        return status.get("equalVersions")
+
+    def test_an_earlier_version_with_the_same_definition_is_current_except_in_a_restart(self):
+        same = {"cmd": NEW, "version": OLD, "instances": 9, "versionInfo": {}}
+        scaling = {"deployments": DEPLOYING, "versionInfo": {"lastConfigChangeAt": stamp(-2000)}}
+        self.assert_results(
+            self.equal_versions,
+            [
+                (same, {}, [OLD]),
+                (same, scaling, [OLD]),
+                (same, {"deployments": DEPLOYING}, None),
+                ({**same, "cmd": "other"}, {}, []),
+                ((404, {}), {}, []),
+            ],
+        )
 
 
 class Lines(ProgramCase):
-    def lines(self, polls, queued, seconds, **config):
+    def lines(self, polls, queued, seconds, answer=None, **config):
         step = new_step(**config)
         step.hide = lambda text: text.replace("hunter2", "***")
-        failures = Failures(Watch(step))
+        findings = Findings(step, Blame(50))
+        findings.probes.answer = answer
         for state in polls:
-            failures.update(state)
+            findings.failures.update(state)
 
         self.seconds = seconds
-        lines = status_lines(step, polls[-1], queued, failures)
+        lines = status_lines(step, polls[-1], queued, findings)
         self.assertEqual([line for line in lines if not line.startswith("/web: ")], [])
         return [line.removeprefix("/web: ") for line in lines]
 
@@ -129,7 +147,7 @@ class Lines(ProgramCase):
                 ([app(1, 1, outdated=1, **NO_SPARE)], {}, ["1 of 2 instances started, 1 healthy, and 1 of an older version"]),
                 ([app(deployments=DEPLOYING)], {}, ["2 of 2 instances started, 2 healthy", "deployment d1 is still running"]),
                 ([app(0, 0)], {"count": 2}, ["0 of 2 instances started, 0 healthy", "waiting for offers"]),
-                (restarting(1, healthChecks=[]), {}, ["2 of 2 instances started, 2 healthy", RESTARTED % ""]),
+                (restarting(1, healthChecks=[]), {}, ["2 of 2 instances started, 2 healthy", RESTARTED % ("", 0)]),
             ],
         )
 
@@ -163,24 +181,24 @@ class Lines(ProgramCase):
     def test_a_timeout_counts_the_restarts(self):
         crashing = "2 of 2 instances started, but they do not keep running"
         finished = "Marathon has recorded no failure, so they probably exited with status 0; use a job for work that ends"
-        once, twice = RESTARTED % " (1 restart)", RESTARTED % " (2 restarts)"
+        once, twice = RESTARTED % (" (1 restart)", 0), RESTARTED % (" (2 restarts)", 1)
         self.assert_results(
             lambda polls: self.at_the_deadline(polls, {}),
             [
                 (restarting(1, healthChecks=[]), [crashing, once, finished]),
                 (restarting(2, lastTaskFailure=failure()), [crashing, twice, LAST_FAILURE]),
-                (restarting(1, 0, 0), ["0 of 2 instances started, 0 healthy", once, *HEALTH_ADVICE]),
+                (restarting(1, None), ["1 of 2 instances started, 0 healthy", once, "1 started, but did not pass the health checks", *HEALTH_ADVICE]),
                 ([app(healthChecks=[])], ["2 of 2 instances started, 2 healthy"]),
             ],
         )
 
     def test_a_failed_pull_has_no_output_to_read(self):
         failed = failure(message="Failed to run 'docker pull shop:2'")
-        lines = self.at_the_deadline(restarting(1, 0, 0, lastTaskFailure=failed), {})
+        lines = self.at_the_deadline(restarting(1, None, lastTaskFailure=failed), {})
         self.assertEqual(lines[1], "last failure: TASK_FAILED Failed to run 'docker pull shop:2'")
 
     def test_a_timeout_explains_missing_health(self):
-        unhealthy, failed = app(2, 1, tasksUnhealthy=1), "1 started, but did not pass the health checks"
+        unhealthy, failed = app(2, 1, failing=1), "1 started, but did not pass the health checks"
         election = "after an election during a deployment, Marathon can lack their results; if so, restart the application"
         self.assert_results(
             lambda polls: self.at_the_deadline(polls, {})[1:],
@@ -214,7 +232,41 @@ class Lines(ProgramCase):
         """Only the last application is in the queue."""
         step, apps = new_step(), [app(0, 0, id=f"/{number}") for number in range(count)]
         self.answers["GET /v2/queue"] = {"queue": [{"app": apps[-1], "count": 2}]}
-        return pending_lines(MarathonResource(step), apps, {each["id"]: Failures(Watch(step)) for each in apps})
+        return pending_lines(MarathonResource(step), apps, {each["id"]: Findings(step, Blame(50)) for each in apps})
+
+    def test_shows_the_answer_of_the_check_while_an_instance_waits_for_it(self):
+        answer = CheckAnswer(status=404)
+        self.assertEqual(self.lines([app(1, 0)], {}, 0, answer)[1:], ["GET / returns HTTP 404"])
+        self.assertEqual(self.lines([app(1, 0), app(1, 1)], {}, 0, answer)[1:], [])
+        self.assertEqual(
+            self.lines([app(2, 1)], {}, 100, answer)[2:],
+            ["GET / returns HTTP 404", "choose a path for the check that exists, and needs no login"],
+        )
+
+    def output(self, polls, seconds):
+        """The lines that only the sandbox has."""
+        self.patch("programs.api.releases.release_report.read_output", lambda *_: TaskOutput(["no database"], "code: 500"))
+        self.answers, step = READY_LEADER, new_step()
+        findings = Findings(step, Blame(50))
+        for state in polls:
+            findings.failures.update(state)
+
+        self.seconds = seconds
+        lines = pending_lines(MarathonResource(step), polls[-1:], {"/web": findings})
+        return lines[len(status_lines(step, polls[-1], {}, findings)) :]
+
+    def test_a_failure_ends_with_the_output_of_the_crashed_or_unhealthy_task(self):
+        waiting, line = app(tasks=[task("old", OLD), task("good", alive=True), task("slow")]), "  | no database"
+        self.assert_results(
+            self.output,
+            [
+                ([waiting], 100, ["/web: Mesos' last health check: code: 500", "/web: the last lines of slow:", line]),
+                ([{**waiting, "lastTaskFailure": failure()}], 100, ["/web: the last lines of new.1:", line]),
+                ([waiting], 99, []),
+                ([app(0, 0)], 100, []),
+                ([app(0, 0, lastTaskFailure=failure(message="Failed to run 'docker pull shop:2'"))], 100, []),
+            ],
+        )
 
     def test_lists_ten_applications_and_the_queued_ones_first(self):
         counts = "/%d: 0 of 2 instances started, 0 healthy"
@@ -225,8 +277,7 @@ class Lines(ProgramCase):
 
 class Addresses(ProgramCase):
     def addresses(self, tasks, config):
-        self.answers[read_request("apps", "tasks")] = {"app": app(tasks=tasks)}
-        log_addresses(MarathonResource(new_step(**config)))
+        log_addresses(new_step(**config), [app(tasks=tasks)])
         return self.printed()
 
     def test_lists_ten_running_instances_and_all_urls(self):

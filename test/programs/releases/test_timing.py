@@ -1,8 +1,8 @@
-from marathon_states import LATER, app, stamp, task, without
+from marathon_states import OLD, app, task, without
 from program_case import START, ProgramCase, new_step
 
 from programs.api.releases.release_clock import ReleaseClock
-from programs.api.releases.release_watch import Watch, healthy_since
+from programs.api.releases.release_watch import Watch
 
 
 def new_clock(**config: int) -> ReleaseClock:
@@ -33,7 +33,7 @@ class Clock(ProgramCase):
                 ({10: app(1, 1), 20: app(1, 1)}, (110, 10)),
                 ({10: app(1, 1), 20: app(0, 0), 30: app(1, 1)}, (110, 10)),
                 ({10: app(1, 1), 20: app(1, 1, id="/other")}, (120, 20)),
-                ({10: app(1, 1), 20: app(1, 1, versionInfo={"lastConfigChangeAt": LATER})}, (120, 20)),
+                ({10: app(1, 1), 20: app(1, 1, versionInfo={"lastConfigChangeAt": OLD})}, (120, 20)),
                 ({10: without(app(1, 1), "versionInfo")}, (110, 10)),
                 ({90: app(1, 1), 180: app(2, 2)}, (250, 180)),
             ],
@@ -67,7 +67,7 @@ class Clock(ProgramCase):
     def test_giving_up_is_final(self):
         clock = new_clock(maxSeconds=250)
         self.seconds = 30
-        clock.give_up()
+        clock.give_up("instances keep failing")
         clock.note_progress([app()])
         self.assertEqual((deadline_of(clock), clock.verdict()), (30, "instances keep failing"))
 
@@ -83,35 +83,17 @@ class Clock(ProgramCase):
 
 class Watching(ProgramCase):
     def test_starts_with_the_newest_running_instance(self):
-        passed = [None, {"firstSuccess": stamp(-20)}, {"firstSuccess": None}]
         self.assert_results(
-            lambda state: healthy_since(state) - START,
+            lambda tasks: Watch(new_step(seconds=600)).end_for(app(tasks=tasks)) - START,
             [
-                ({"tasks": [task("a", started=-31), task("b", started=-50)]}, -31),
-                ({"tasks": [task("a", started=-50, healthCheckResults=passed)]}, -20),
-                ({"tasks": [task("a", started=-50), task("b", started=-5, state="TASK_KILLING")]}, -50),
-                ({"tasks": [{"startedAt": stamp(-50)}]}, -50),
-                ({"tasks": [task("a", started=30)]}, 0),
-                ({"tasks": [{}]}, 0),
-                ({}, 0),
-                ({"stableSince": [stamp(-50), stamp(-30)]}, -30),
-                ({"stableSince": []}, 0),
+                ([task("a", started=-31), task("b", started=-50)], 29),
+                ([task("a", started=-50), task("b", started=-5, state="TASK_KILLING")], 10),
+                (None, 60),
             ],
         )
 
     def test_lasts_a_minute_or_half_of_the_timeout(self):
         self.assert_results(lambda seconds: Watch(new_step(seconds=seconds)).seconds, [(600, 60), (120, 60), (31, 15)])
-
-    def test_a_task_passes_after_the_whole_watch(self):
-        self.assert_results(
-            Watch(new_step(seconds=600)).has_passed,
-            [
-                (task("a", started=-60, alive=True), app(), True),
-                (task("a", started=-59, alive=True), app(), False),
-                (task("a", started=-60, alive=False), app(), False),
-                (task("a", started=-60), app(healthChecks=[]), True),
-            ],
-        )
 
     def test_only_a_new_start_moves_the_end(self):
         watch = Watch(new_step(seconds=600))

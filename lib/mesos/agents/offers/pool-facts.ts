@@ -22,6 +22,7 @@ export interface PoolFacts {
   /** The property, without its default. */
   readonly taskMetadata?: TaskMetadata;
   readonly isDedicated: boolean;
+  readonly isOnExistingHosts: boolean;
   readonly images: PoolImages;
   /** Returns the constraint for the pool. An autoscaling pool gets an attribute for it. */
   select(): PoolSelector;
@@ -44,6 +45,7 @@ export function describePool(
     dockerSocket: flagValue(model.flags, "docker_socket"),
     taskMetadata: props.taskMetadata,
     isDedicated: props.dedicated === true,
+    isOnExistingHosts: nodes._machines.aws === undefined,
     images: new PoolImages(pool, nodes, settings, props),
     select: () => selectPool(pool, nodes, settings, props),
   };
