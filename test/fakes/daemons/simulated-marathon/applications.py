@@ -36,7 +36,7 @@ class Applications:
         self.definitions, self.tasks, self.deployments, self.subscribers = {}, {}, {}, []
         # The IDs of the tasks that must end.
         self.doomed, self.kills = set(), queue.Queue()
-        # The next task IDs of instances whose task has ended, by application and version.
+        # The ended tasks whose instances start again, by application and time of its last change.
         self.restarts = {}
         # By application: the instances of its current version, including those that wait for an offer.
         self.scheduled = {}
@@ -53,7 +53,7 @@ class Applications:
         self.next_port = 31000
 
     def put(self, definition: dict, force: bool) -> dict:
-        """Every change restarts the application, by its upgrade strategy."""
+        """Every change except scaling restarts the application, by its upgrade strategy."""
         version = _now()
         app = {**DEFAULTS, **FIXED, **definition, "version": version, "versionInfo": {"lastConfigChangeAt": version, "lastScalingAt": version}}
         app["healthChecks"] = [{**CHECK_DEFAULTS, **check} for check in app["healthChecks"]]
@@ -65,14 +65,20 @@ class Applications:
         if app["id"] in self.deployments and not force:
             raise Locked(self.deployments[app["id"]]["id"])
         history = self.histories.setdefault(app["id"], [])
+        is_scaling = bool(history) and _unscaled(history[-1]) == _unscaled(app)
+        if is_scaling:
+            app["versionInfo"]["lastConfigChangeAt"] = _changed(history[-1])
         history.append(app)
         self.definitions[app["id"]] = app
-        actions = [{"action": "RestartApplication" if len(history) > 1 else "ScaleApplication", "app": app["id"]}]
+        actions = [{"action": "RestartApplication" if len(history) > 1 and not is_scaling else "ScaleApplication", "app": app["id"]}]
         self.deployments[app["id"]] = {"id": str(uuid.uuid4()), "version": version, "affectedApps": [app["id"]], "affectedPods": [],
                                        "steps": [{"actions": actions}], "currentActions": actions, "currentStep": 1, "totalSteps": 1}
         self.publish("api_post_event", appDefinition=app)
         deployment_id = self.deployments[app["id"]]["id"]
         self.scheduled[app["id"]] = 0
+        if is_scaling:
+            self.scheduled[app["id"]] = max(0, app["instances"] - len(self.tasks_of(app, current=False)))
+            self.kill(self.tasks_of(app)[app["instances"]:])
         self.begin(app)
         return {"version": version, "deploymentId": deployment_id}
 
@@ -85,10 +91,26 @@ class Applications:
 
     def roll_back(self, app_id: str, version: str, force: bool) -> dict:
         """The former definition gets a new version, so its old instances are replaced too."""
-        former = next((app for app in self.histories[app_id] if app["version"] == version), None)
+        former = self.version_of(app_id, version)
+        return self.put({name: value for name, value in former.items() if not name.startswith("version")}, force)
+
+    def version_of(self, app_id: str, version: str) -> dict:
+        former = next((app for app in self.histories.get(app_id, []) if app["version"] == version), None)
         if former is None:
             raise UnknownVersion
-        return self.put({name: value for name, value in former.items() if not name.startswith("version")}, force)
+        return former
+
+    def wipe(self, task_ids: list[str]) -> None:
+        """Ends tasks with their instances."""
+        tasks = [self.tasks[task_id] for task_id in task_ids if task_id in self.tasks]
+        for task in tasks:
+            self.scheduled[task["appId"]] -= task["version"] >= _changed(self.definitions[task["appId"]])
+        self.kill(tasks)
+
+    def kill(self, tasks: list[dict]) -> None:
+        for task in tasks:
+            self.doomed.add(task["id"])
+            self.kills.put(task)
 
     def resume(self) -> None:
         """A new leader repeats the unconfirmed kills, and begins each deployment again."""
@@ -102,13 +124,11 @@ class Applications:
         healthy = [task["id"] for task in self.tasks_of(app) if task["id"] not in self.doomed and _is_ready(app, task)]
         surplus, self.capacities[app["id"]] = _restart_strategy(app, existing, len(healthy))
         self.replacements[app["id"]] = set(healthy)
-        self.kill_old(app, surplus)
+        self.kill_old(app, surplus if _changed(app) == app["version"] else 0)
         self.proceed(app)
 
     def delete(self, app_id: str) -> dict:
-        for task in self.tasks_of(self.definitions.pop(app_id)):
-            self.doomed.add(task["id"])
-            self.kills.put(task)
+        self.kill(self.tasks_of(self.definitions.pop(app_id)))
         self.deployments.pop(app_id, None)
         del self.histories[app_id]
         self.failures.pop(app_id, None)
@@ -116,7 +136,7 @@ class Applications:
         return {"version": _now(), "deploymentId": str(uuid.uuid4())}
 
     def tasks_of(self, app: dict, current: bool | None = None) -> list[dict]:
-        return [task for task in self.tasks.values() if task["appId"] == app["id"] and current in (None, task["version"] == app["version"])]
+        return [task for task in self.tasks.values() if task["appId"] == app["id"] and current in (None, task["version"] >= _changed(app))]
 
     def missing(self, app: dict) -> int:
         return self.scheduled[app["id"]] - len(self.tasks_of(app, current=True))
@@ -126,12 +146,16 @@ class Applications:
         return self.missing(app) > 0 and not (UNIQUE in app["constraints"] and any(task["host"] == host for task in self.tasks_of(app, current=True)))
 
     def add_task(self, app: dict, host: str, agent_id: str) -> dict:
-        restarts = self.restarts.get((app["id"], app["version"]))
-        task_id = restarts.pop() if restarts else f"{app['id'][1:].replace('/', '_')}.instance-{uuid.uuid1()}._app.1"
+        """Like Marathon, it keeps health results by instance, so a restarted task shows those of the previous one."""
+        restarts = self.restarts.get((app["id"], _changed(app)))
+        new = {"id": f"{app['id'][1:].replace('/', '_')}.instance-{uuid.uuid1()}._app.0", "version": app["version"], "healthCheckResults": []}
+        previous = restarts.pop() if restarts else new
+        instance, _, incarnation = previous["id"].rpartition(".")
+        task_id = f"{instance}.{int(incarnation) + 1}"
         ports = [self.next_port + index for index in range(len(_declared_ports(app)))]
         self.next_port += len(ports)
-        self.tasks[task_id] = {"id": task_id, "appId": app["id"], "host": host, "slaveId": agent_id, "state": "TASK_STAGING", "version": app["version"],
-                               "ports": ports, "stagedAt": _now(), "healthCheckResults": []}
+        self.tasks[task_id] = {"id": task_id, "appId": app["id"], "host": host, "slaveId": agent_id, "state": "TASK_STAGING", "version": previous["version"],
+                               "ports": ports, "stagedAt": _now(), "healthCheckResults": previous["healthCheckResults"], "healthy": None}
         logback.info("core.launchqueue.impl.TaskLauncherActor", f"Synced single {task_id} from InstanceTracker: {logback.definition_text(app)}")
         return self.tasks[task_id]
 
@@ -145,23 +169,42 @@ class Applications:
             if task["state"] == "TASK_RUNNING":
                 task["startedAt"] = _now()
             if task["state"] in FAILED:
-                self.failures[app_id] = {**{name: task[name] for name in ("appId", "host", "state", "version")}, "taskId": task["id"],
+                self.failures[app_id] = {**{name: task[name] for name in ("appId", "host", "slaveId", "state", "version")}, "taskId": task["id"],
                                          "message": status.get("message", ""), "timestamp": _now()}
             if task["state"] not in LIVE:
                 del self.tasks[task["id"]]
                 if task["id"] not in self.doomed:
-                    instance, _, incarnation = task["id"].rpartition(".")
-                    self.restarts.setdefault((app_id, task["version"]), []).append(f"{instance}.{int(incarnation) + 1}")
+                    self.restart(task)
             self.publish("status_update_event", appId=app_id, taskId=task["id"], taskStatus=task["state"], host=task["host"], ports=task["ports"])
-        if "healthy" in status and status["healthy"] != _is_healthy(task):
-            task["healthCheckResults"] = [{"alive": status["healthy"], "consecutiveFailures": 0 if status["healthy"] else 1}]
-            self.publish("health_status_changed_event", appId=app_id, alive=status["healthy"])
+        if "healthy" in status and status["healthy"] != task["healthy"]:
+            self.note_health(task, status["healthy"])
         if app_id in self.deployments:
             self.proceed(self.definitions[app_id])
+
+    def restart(self, ended: dict) -> None:
+        app = self.definitions[ended["appId"]]
+        if ended["version"] >= _changed(app):
+            self.restarts.setdefault((app["id"], _changed(app)), []).append(ended)
+        elif app["id"] not in self.deployments:
+            self.scheduled[app["id"]] += 1
+
+    def note_health(self, task: dict, is_alive: bool) -> None:
+        """`healthy` is Mesos' last report about this task. Marathon's API does not show it."""
+        before, now = (task["healthCheckResults"] or [{}])[0], _now()
+        times = {"firstSuccess": before.get("firstSuccess", now), "lastSuccess": now} if is_alive else {"lastFailure": now}
+        task["healthCheckResults"] = [{**before, **times, "alive": is_alive, "consecutiveFailures": 0 if is_alive else 1}]
+        task["healthy"] = is_alive
+
+        self.publish("status_update_event", appId=task["appId"], taskId=task["id"], taskStatus=task["state"], host=task["host"], ports=task["ports"])
+        if is_alive != before.get("alive", False):
+            self.publish("health_status_changed_event", appId=task["appId"], alive=is_alive)
 
     def proceed(self, app: dict) -> None:
         """Kills an old task for each new one that is ready, and fills the free capacity. It waits for no load balancer."""
         app_id = app["id"]
+        if _changed(app) != app["version"]:
+            return self.proceed_with_scaling(app)
+
         ready = {task["id"] for task in self.tasks_of(app, current=True) if _is_ready(app, task)}
         self.kill_old(app, len(ready - self.replacements[app_id]))
         self.replacements[app_id] |= ready
@@ -171,12 +214,16 @@ class Applications:
         if len(ready) == app["instances"] and not old:
             self.publish("deployment_success", id=self.deployments.pop(app_id)["id"])
 
+    def proceed_with_scaling(self, app: dict) -> None:
+        """Only the added instances must get ready."""
+        added = [task for task in self.tasks_of(app) if task["version"] == app["version"] and _is_ready(app, task)]
+        if len(added) >= app["instances"] - self.histories[app["id"]][-2]["instances"] and len(self.tasks_of(app)) <= app["instances"]:
+            self.publish("deployment_success", id=self.deployments.pop(app["id"])["id"])
+
     def kill_old(self, app: dict, count: int) -> None:
         """The unhealthy ones are first."""
         old = [task for task in self.tasks_of(app, current=False) if task["id"] not in self.doomed]
-        for task in sorted(old, key=_is_healthy)[:count]:
-            self.doomed.add(task["id"])
-            self.kills.put(task)
+        self.kill(sorted(old, key=_is_healthy)[:count])
 
     def shown(self, app_id: str, embed: set) -> dict:
         app = self.definitions[app_id]
@@ -185,7 +232,7 @@ class Applications:
                 "deployments": [{"id": self.deployments[app_id]["id"]}] if app_id in self.deployments else [],
                 **({"tasksStats": {"withOutdatedConfig": {"stats": {"counts": _counts(old)}}} if old else {}} if "taskStats" in embed else {}),
                 **({"lastTaskFailure": self.failures[app_id]} if "lastTaskFailure" in embed and app_id in self.failures else {}),
-                **({"tasks": [dict(task) for task in tasks]} if "tasks" in embed else {})}
+                **({"tasks": [{name: value for name, value in task.items() if name != "healthy"} for task in tasks]} if "tasks" in embed else {})}
 
     def publish(self, kind: str, **fields: object) -> None:
         for subscriber in list(self.subscribers):
@@ -221,7 +268,15 @@ def _restart_strategy(app: dict, existing: int, healthy: int) -> tuple[int, int]
 
 
 def _is_healthy(task: dict) -> bool:
-    return any(result["alive"] for result in task["healthCheckResults"])
+    return bool(task["healthy"])
+
+
+def _changed(app: dict) -> str:
+    return app["versionInfo"]["lastConfigChangeAt"]
+
+
+def _unscaled(app: dict) -> dict:
+    return {name: value for name, value in app.items() if name not in ("instances", "version", "versionInfo")}
 
 
 def _is_ready(app: dict, task: dict) -> bool:

@@ -59,7 +59,7 @@ class Scheduler:
             return {"state": state, "message": f"Container exited with status {process.returncode}"}
 
         app = next(each for each in self.applications.histories[task["appId"]] if each["version"] == task["version"])
-        passes = not task["healthCheckResults"] and any(_passes(app, check, process.pid) for check in app["healthChecks"])
+        passes = not task["healthy"] and any(_passes(app, check, process.pid) for check in app["healthChecks"])
         # In the grace period, Mesos reports no failed check.
         return {"state": "TASK_RUNNING", **({"healthy": True} if passes else {})}
 
