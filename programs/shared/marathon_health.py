@@ -4,6 +4,8 @@ Traefik's filter, releases, rollbacks, `status`, and the alarms all ask this mod
 Marathon's own counts are wrong after a crash or a drain, because the next task of an instance inherits the health results of
 the previous one.
 
+Until an instance starts again, Marathon lists its ended task, without a version.
+
 An application can have the added field `equalVersions`: earlier versions that have its current definition.
 """
 

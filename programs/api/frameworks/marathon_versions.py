@@ -7,7 +7,7 @@ from typing import List, Optional
 
 from programs.api.aliases import Json
 from programs.api.frameworks.framework_client import FrameworkClient
-from programs.shared.marathon_health import is_current, version_digits
+from programs.shared.marathon_health import is_current, running_in, version_digits
 
 SCALING_FIELDS = ("instances", "version", "versionInfo")
 
@@ -28,7 +28,7 @@ def is_restarting(app):
 
 def with_equal_versions(client, app):
     # type: (FrameworkClient, Json) -> Json
-    others = sorted({task["version"] for task in app.get("tasks") or [] if not is_current(app, task)})
+    others = sorted({task["version"] for task in running_in(app) if not is_current(app, task)})
     current = definition_at(client, app["id"], app["version"]) if others and not is_restarting(app) else None
     if current is None:
         return app

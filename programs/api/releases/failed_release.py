@@ -50,5 +50,8 @@ def roll_back_release(api, release):
     # The deployment's own rollback restores the definition before it, which is broken too after two failed releases.
     version = serving_version(apps[0]) if apps and len(release["affected"]) == 1 else None
     if version is not None:
-        return api.call("PUT", "/v2/apps%s?force=true&partialUpdate=true" % apps[0]["id"], {"version": version})
+        answer = api.call("PUT", "/v2/apps%s?force=true&partialUpdate=true" % apps[0]["id"], {"version": version})
+        # Marathon deletes old versions.
+        if answer[0] != 404:
+            return answer
     return api.call("DELETE", "/v2/deployments/%s?force=false" % release["id"])

@@ -221,7 +221,7 @@ export class FakeMarathon {
       tasksUnhealthy: 0,
       tasks: embeds("tasks") ? tasksOf(app, full, progress, hasResults) : undefined,
       deployments: app.deployment === undefined || !isListed ? [] : [{ id: app.deployment.id }],
-      lastTaskFailure: this.lastTaskFailure,
+      lastTaskFailure: this.lastTaskFailure && { version: versionTime(app.version), ...this.lastTaskFailure },
     };
   }
 

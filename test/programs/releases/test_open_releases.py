@@ -142,6 +142,10 @@ class RollingBack(ProgramCase):
             ],
         )
 
+    def test_reverts_the_deployment_if_marathon_has_deleted_that_version(self):
+        self.answers = {READ_WEB: {"app": app(outdated=1)}, RESTORE: NOT_FOUND, REVERT: (202, {})}
+        self.assertEqual(roll_back_release(FrameworkClient(new_step()), RELEASE), (202, {}))
+
 
 class Client(ProgramCase):
     def client(self, answers, endpoints=(ENDPOINT,)):

@@ -1,7 +1,6 @@
 /** @needs MESOS_DEBS DCOS_INSTALLER DOCKER_DEBS */
-import { cpSync, existsSync, readFileSync } from "fs";
+import { cpSync, existsSync } from "fs";
 import { join } from "path";
-import { PROJECT } from "../../../../scripts/embedded-aws/folders";
 import { eventually } from "../../../support/eventually";
 import { describeMachines } from "../../../support/machine";
 import { printFigure } from "../figures";
@@ -9,9 +8,8 @@ import { failuresOf, request, requestsDuring } from "./client";
 import { buildImages } from "./image-builds";
 import { NewProject } from "./new-project";
 import { copyFakeJenkins } from "./packages";
+import { README_AGENTS as AGENTS, readmeStackWith } from "./readme-stack";
 
-const README_STACK = String(/(?<=```ts\n)[^`]*/.exec(readFileSync(join(PROJECT, "README.md"), "utf8")));
-const AGENTS = ["prod-agents-0001", "prod-agents-0002", "prod-agents-0003"];
 const SERVERS = ["shop", "api", "catalog"];
 const REGISTRY = "localhost:5000";
 const SECRETS = '{ TOKEN: Secret.fromParameter("/worker/token") }';
@@ -29,7 +27,7 @@ describeMachines("the README's stack, with real Mesos, Marathon, Metronome, and 
   jest.setTimeout(3_600_000);
   let project: NewProject;
 
-  const declare = (code: string) => project.edit("main.ts", /[^]*/, README_STACK.replace(/^cluster\.addApplication.*/m, code));
+  const declare = (code: string) => project.write("main.ts", readmeStackWith(code));
   const onAgents = (script: string) => Promise.all(AGENTS.map((agent) => project.onMachine(agent, script)));
   const urls = () => Promise.all(SERVERS.map((name) => project.urlOf(name)));
   const status = async () => (await project.attemptCommand("status", "--all-agents", "--plan-timeout=0")).output;

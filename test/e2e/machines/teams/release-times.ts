@@ -5,26 +5,37 @@ import { SeparateStack, server, TeamProject } from "./team-project";
 /** Marathon adds these to a definition. */
 const STATUS_FIELD = /^(version|tasks|deployments$|lastTaskFailure$)/;
 
-/** The milliseconds of whole applies. Both stacks take turns to replace the instances of one application. */
-export async function releasesByTurns(platform: Platform, rounds: number): Promise<{ ours: number[]; byHand: number[] }> {
+/** The milliseconds of whole applies. */
+interface ReleaseTimes {
+  readonly ours: number[];
+  readonly byHand: number[];
+  /** A release that crashes, with its rollback. */
+  readonly crashing: number[];
+}
+
+/** Both stacks take turns to replace the instances of one application. */
+export async function releasesByTurns(platform: Platform, rounds: number): Promise<ReleaseTimes> {
   const team = new TeamProject(platform);
   const plain = new SeparateStack(platform, "by-hand");
-  const [ours, byHand]: number[][] = [[], []];
+  const [ours, byHand, crashing]: number[][] = [[], [], []];
   await team.deploy(server("before the benchmark"));
 
   for (let round = 0; round < rounds; round++) {
     await plain.write(await handWrittenStack(platform, `by hand ${Date.now()}`));
-    byHand.push(await timeToApply(plain));
+    byHand.push(await timeOf(plain.apply()));
 
     await team.declare(server(`of the team ${Date.now()}`));
-    ours.push(await timeToApply(team.stack));
+    ours.push(await timeOf(team.stack.apply()));
+
+    await team.declare({ ...server(`that crashes ${Date.now()}`), cmd: "exit 1" });
+    crashing.push(await timeOf(expect(team.stack.apply()).rejects.toThrow(/rolled\s+back[^]*is\s+healthy/)));
   }
-  return { ours, byHand };
+  return { ours, byHand, crashing };
 }
 
-async function timeToApply(stack: SeparateStack): Promise<number> {
+async function timeOf(apply: Promise<unknown>): Promise<number> {
   const start = performance.now();
-  await stack.apply();
+  await apply;
   return performance.now() - start;
 }
 

@@ -23,7 +23,9 @@ describeMachines("a team in its own project, with real Mesos, Marathon, and Dock
     await expectAnswer("good");
     expect(await platform.applications()).toMatchObject([{ id: "/shop/web", instances: 2, cpus: 0.25, mem: 512 }]);
 
-    await expect(team.deploy({ ...server("broken"), cmd: "exit 1" })).rejects.toThrow(/rolled\s+back/);
+    await expect(team.deploy({ ...server("broken"), cmd: "echo no database; exit 1" })).rejects.toThrow(
+      /\|\s+no\s+database[^]*rolled\s+back/,
+    );
     expect(await platform.applications()).toMatchObject([{ env: { RELEASE: "good" }, tasksHealthy: 2 }]);
     await expectAnswer("good");
 
@@ -67,8 +69,9 @@ describeMachines("a team in its own project, with real Mesos, Marathon, and Dock
   });
 
   test("releases after a change by hand, as in the benchmark", async () => {
-    const { ours, byHand } = await releasesByTurns(platform, 1);
+    const { ours, byHand, crashing } = await releasesByTurns(platform, 1);
     printFigure(`a team's release took ${Math.round(ours[0])} ms, and one null_resource ${Math.round(byHand[0])} ms`);
+    printFigure(`a release that crashes took ${Math.round(crashing[0])} ms with its rollback`);
     expect(await platform.applications()).toMatchObject([{ env: { RELEASE: expect.stringContaining("of the team") } }]);
   });
 

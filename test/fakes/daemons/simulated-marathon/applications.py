@@ -228,11 +228,12 @@ class Applications:
     def shown(self, app_id: str, embed: set) -> dict:
         app = self.definitions[app_id]
         tasks, old = self.tasks_of(app), self.tasks_of(app, current=False)
+        ended = self.restarts.get((app_id, _changed(app)), [])
         return {**app, **{f"tasks{name.title()}": count for name, count in _counts(tasks).items()},
                 "deployments": [{"id": self.deployments[app_id]["id"]}] if app_id in self.deployments else [],
                 **({"tasksStats": {"withOutdatedConfig": {"stats": {"counts": _counts(old)}}} if old else {}} if "taskStats" in embed else {}),
                 **({"lastTaskFailure": self.failures[app_id]} if "lastTaskFailure" in embed and app_id in self.failures else {}),
-                **({"tasks": [{name: value for name, value in task.items() if name != "healthy"} for task in tasks]} if "tasks" in embed else {})}
+                **({"tasks": [_shown_task(task) for task in tasks + ended]} if "tasks" in embed else {})}
 
     def publish(self, kind: str, **fields: object) -> None:
         for subscriber in list(self.subscribers):
@@ -269,6 +270,13 @@ def _restart_strategy(app: dict, existing: int, healthy: int) -> tuple[int, int]
 
 def _is_healthy(task: dict) -> bool:
     return bool(task["healthy"])
+
+
+def _shown_task(task: dict) -> dict:
+    """An ended task stays in the list until its instance starts again, but loses some fields."""
+    if task["state"] in LIVE:
+        return {name: value for name, value in task.items() if name != "healthy"}
+    return {**{name: value for name, value in task.items() if name not in ("healthy", "version", "stagedAt", "startedAt")}, "ports": []}
 
 
 def _changed(app: dict) -> str:

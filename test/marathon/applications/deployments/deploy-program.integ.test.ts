@@ -120,7 +120,7 @@ describe("a deployment", () => {
   });
 
   test("does not take a pod for healthy that runs a different attempt at each poll", async () => {
-    marathon.progress = (_, polls) => ({ running: 1, healthy: 1, done: true, attempt: polls });
+    marathon.progress = (_, polls) => ({ running: 1, healthy: 1, done: true, attempt: polls, isNew: true });
     expect(await run([pod()])).toMatchObject([{ status: 1, stderr: expect.stringMatching(/started again \(\d+ restarts\)/) }]);
   });
 

@@ -181,7 +181,7 @@ test("fails with the reason if instances do not start", async () => {
 
 test.each([
   ["2019-12-31T23:59:59.900Z", false],
-  ["2020-01-01T00:00:00Z", true],
+  ["2020-01-01T00:00:00.001Z", true],
 ])("a timeout names the last failure only if it is of this release: %s", async (version, isNamed) => {
   await start();
   marathon.progress = () => ({ running: 2, healthy: 0, done: false });
