@@ -2,13 +2,16 @@ import { PLAIN_COMMAND } from "../../lib/core/command";
 import type { Cdk } from "../../lib/core/project-scripts";
 import { printColored } from "../terminal/dialog";
 import { print, printError } from "../terminal/output";
-import { chosenStacksWithSecrets } from "./chosen-stacks";
+import { withApprovals } from "./cdktf-approvals";
+import { chosenStacks, hasSecrets } from "./chosen-stacks";
 import { DeploymentLog } from "./deployment-log";
-import { deploymentResult, notStarted, synthesisErrors } from "./result";
+import { folderArgs, parseOptions } from "./options";
+import { deploymentResult, notApproved, notStarted, synthesisErrors } from "./result";
 import { Steps } from "./steps";
 
-/** Returns the exit status of the last step that ran. */
+/** Returns the exit status of the step that failed. If no step failed, but a stack was not deployed, it returns 1. */
 export async function deploy(cdk: Cdk, args: readonly string[]): Promise<number> {
+  const options = parseOptions(args);
   const steps = new Steps();
   const end = (status: number, result: readonly string[]) => {
     (status === 0 ? print : printError)(["", ...result].join("\n"));
@@ -20,24 +23,29 @@ export async function deploy(cdk: Cdk, args: readonly string[]): Promise<number>
     synthesis.push(line);
     printColored(line);
   };
-  const synthesized = await steps.run(cdk, ["synth"], { stdout: onLine, stderr: onLine });
+  const synthesized = await steps.run(cdk, ["synth", ...options.appArgs], { stdout: onLine, stderr: onLine });
   if (synthesized !== 0) {
     return end(synthesized, notStarted("the synthesis", steps.isInterrupted, synthesisErrors(synthesis)));
   }
 
-  const stacks = chosenStacksWithSecrets(args);
-  const created = stacks.length === 0 ? 0 : await steps.run(PLAIN_COMMAND, ["create-secrets", ...stacks]);
+  const stacks = chosenStacks(options);
+  const withSecrets = stacks.filter((name) => hasSecrets(options, name));
+  const creation = ["create-secrets", ...folderArgs(options), ...withSecrets];
+  const created = withSecrets.length === 0 ? 0 : await steps.run(PLAIN_COMMAND, creation);
   if (created !== 0) {
     return end(created, notStarted("create-secrets", steps.isInterrupted));
   }
 
-  const deployment = ["deploy", "--skip-synth", ...args];
+  const deployment = ["deploy", "--skip-synth"];
   if (cdk === "cdktf") {
-    // cdktf repaints the screen, so its output cannot be shortened.
-    return steps.run(cdk, deployment);
+    const run = (more: readonly string[]) => steps.run(cdk, [...deployment, ...more, ...args]);
+    const { status, unapproved } = await withApprovals(options, stacks, run);
+    return unapproved.length === 0 ? status : end(1, unapproved.map(notApproved));
   }
 
-  const log = new DeploymentLog(printColored, printError);
-  const status = await steps.run(cdk, deployment, log);
-  return end(status, deploymentResult(log, { status, isInterrupted: steps.isInterrupted }));
+  const log = new DeploymentLog(stacks, printColored, printError);
+  const status = await steps.run(cdk, [...deployment, ...args], log);
+  const result = deploymentResult(log, { status, isInterrupted: steps.isInterrupted, options });
+  // cdktn also exits with 0 if it has applied nothing.
+  return end(status === 0 && !log.isComplete ? 1 : status, result);
 }

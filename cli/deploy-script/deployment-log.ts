@@ -7,7 +7,7 @@ const FALSE_CRASH = /^(undefined|(Invoking Terraform CLI|terraform init) failed 
 
 /** Reads the output of `cdktn deploy`, and shows it without its repetitions. Unknown lines are always shown. */
 export class DeploymentLog implements LineReader {
-  public readonly stacks = new Map<string, StackLog>();
+  public readonly stacks: ReadonlyMap<string, StackLog>;
   /** The list of all outputs, with which cdktn ends. */
   public readonly outputs: string[] = [];
   public needsTerminal = false;
@@ -15,10 +15,19 @@ export class DeploymentLog implements LineReader {
   private current?: StackLog;
   private isCrashing = false;
 
+  /** @param names the stacks that cdktn must deploy */
   public constructor(
+    names: readonly string[],
     private readonly show: (line: string) => void,
     private readonly showError: (line: string) => void,
-  ) {}
+  ) {
+    this.stacks = new Map(names.map((name) => [name, new StackLog(name)]));
+  }
+
+  /** Whether every stack was deployed. */
+  public get isComplete(): boolean {
+    return this.stacks.size > 0 && [...this.stacks.values()].every((stack) => this.isDeployed(stack));
+  }
 
   /** cdktn drops the piece of output after an approval, which can have the summary. It lists the outputs only of deployed stacks. */
   public isDeployed({ name, summary, errors }: StackLog): boolean {
@@ -27,11 +36,8 @@ export class DeploymentLog implements LineReader {
 
   public stdout(line: string): void {
     const text = printable(line);
-    // cdktn initializes all stacks first. It names the stack only in the first line of each piece of output.
-    const [, name = "", rest = ""] = /^(\S+) {2}(.*)/.exec(text) ?? [];
-    if (rest.startsWith("Initializing ") && !this.stacks.has(name)) {
-      this.stacks.set(name, new StackLog(name));
-    }
+    // cdktn names the stack only in the first line of each piece of output.
+    const [, name = ""] = /^(\S+) {2}/.exec(text) ?? [];
     const named = this.stacks.get(name);
     if (named !== undefined) {
       // Terraform still runs, so an earlier line only looked like the start of the list.

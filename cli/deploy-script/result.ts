@@ -1,9 +1,12 @@
 import { advised, cdkCommand, COMMAND } from "../../lib/core/command";
+import { shellQuote } from "../../lib/machine/files/formats";
+import { LOSS_VARIABLE } from "../../lib/contracts/stack/loss-variable";
 import { printable } from "../terminal/escape";
 import { causeOf } from "./causes";
 import { DeploymentLog } from "./deployment-log";
+import { folderArgs, Options } from "./options";
 import { addressLines } from "./outputs";
-import { StackLog } from "./stack-log";
+import { StackLog, TerraformError } from "./stack-log";
 
 const MAX_CAUSES = 3;
 const DEPLOY = advised("npm run deploy");
@@ -12,6 +15,7 @@ const RETRY = "Correct the cause, and run the same command again.";
 export interface Ending {
   readonly status: number;
   readonly isInterrupted: boolean;
+  readonly options: Options;
 }
 
 const indented = (lines: readonly string[]) => lines.map((line) => `  ${line}`);
@@ -30,9 +34,13 @@ function successOf({ name, summary }: StackLog): string {
   return summary === undefined ? `Deployed ${name}.` : `Deployed ${name}: ${summary}.`;
 }
 
+export function notApproved(stack: string): string {
+  return `The plan of ${stack} was not approved, so it was not applied.`;
+}
+
 function failureOf({ name, awaitsApproval, errors }: StackLog, { status, isInterrupted }: Ending): string[] {
   if (awaitsApproval && status === 0) {
-    return [`The plan of ${name} was not approved, so it was not applied.`];
+    return [notApproved(name)];
   }
   if (isInterrupted || errors.length === 0) {
     return [`The deployment of ${name} ${isInterrupted ? "was interrupted" : "did not finish"}.`];
@@ -52,10 +60,16 @@ function failureOf({ name, awaitsApproval, errors }: StackLog, { status, isInter
   ];
 }
 
-function nextSteps(stacks: readonly StackLog[], log: DeploymentLog, { status, isInterrupted }: Ending): string[] {
-  if (status === 0 && stacks.length > 0 && stacks.every((stack) => log.isDeployed(stack))) {
+function nextSteps(stacks: readonly StackLog[], log: DeploymentLog, { status, isInterrupted, options }: Ending): string[] {
+  const command = (...words: string[]) => [COMMAND, ...words, ...folderArgs(options).map(shellQuote)].join(" ");
+  const deployWith = (option: string) => [DEPLOY, "--", ...options.args.map(shellQuote), option].join(" ");
+  if (log.isComplete && (status === 0 || isInterrupted)) {
     const names = stacks.map(({ name }) => name);
-    return [`Health:       ${COMMAND} status`, `All outputs:  ${cdkCommand("output", ...names)}`];
+    return [
+      ...(isInterrupted ? ["Terraform finished despite the interruption."] : []),
+      `Health:       ${command("status")}`,
+      `All outputs:  ${cdkCommand("output", ...names, ...options.appArgs.map(shellQuote))}`,
+    ];
   }
   const errors = stacks.flatMap((stack) => stack.errors);
   if (errors.some(({ title }) => /^Failed to (save|persist|serialize) state/.test(title))) {
@@ -65,7 +79,7 @@ function nextSteps(stacks: readonly StackLog[], log: DeploymentLog, { status, is
     return ["To finish the deployment, run the same command again."];
   }
   if (status === 0) {
-    return log.needsTerminal ? [`The approval needs a terminal. To skip the approval, run: ${DEPLOY} -- --auto-approve`] : [];
+    return log.needsTerminal ? [`The approval needs a terminal. To skip the approval, run: ${deployWith("--auto-approve")}`] : [];
   }
   if (errors.length === 0) {
     return [`cdktn failed with the exit status ${status}; see its output above.`, RETRY];
@@ -73,12 +87,26 @@ function nextSteps(stacks: readonly StackLog[], log: DeploymentLog, { status, is
 
   const causes = errors.flatMap(causeOf).join("\n");
   if (causes.includes("-migrate-state")) {
-    return [`To copy the state to the new backend, run: ${DEPLOY} -- --migrate-state`];
+    return [`To copy the state to the new backend, run: ${deployWith("--migrate-state")}`];
   }
 
   const application = /(\/[a-z0-9./-]+): last failure/.exec(causes)?.[1];
   const lacksAdvice = application !== undefined && !/--previous|cannot pull the image/.test(causes);
-  return [...(lacksAdvice ? [`Read the output of the failed instances: ${COMMAND} logs ${application} --previous`] : []), RETRY];
+  const advice = lacksAdvice ? [`Read the output of the failed instances: ${command("logs", application, "--previous")}`] : [];
+  return [...advice, ...jointConsent(errors), RETRY];
+}
+
+/** Each refusal of a plan knows only its own losses. */
+function jointConsent(errors: readonly TerraformError[]): string[] {
+  const assignment = new RegExp(String.raw`^\s*${LOSS_VARIABLE}=(\S+)$`);
+  const values = new Set(errors.flatMap(({ details }) => details.flatMap((line) => assignment.exec(line)?.[1] ?? [])));
+  const names = new Set([...values].flatMap((value) => value.split(",")));
+  return values.size > 1
+    ? [
+        `Read all ${values.size} refusals in the output above. To accept all of their losses, deploy with this environment variable:`,
+        `  ${LOSS_VARIABLE}=${[...names].join()}`,
+      ]
+    : [];
 }
 
 /** The last lines if a step before Terraform has not succeeded. */

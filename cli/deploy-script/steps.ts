@@ -1,10 +1,12 @@
 import { ChildProcess, spawn } from "node:child_process";
 import { once } from "node:events";
 import { constants } from "node:os";
+import { signalAll, withDescendants } from "../subprocess/process-tree";
 import { startFailure } from "../subprocess/subprocess";
 import { DIALOG_STREAMS, dialogSink } from "../terminal/dialog";
 import { Stream, STREAMS } from "../terminal/output";
 import { OWN_STREAMS } from "../terminal/streams";
+import { Witness } from "./witness";
 
 export type LineReader = Record<Stream, (line: string) => void>;
 
@@ -13,16 +15,16 @@ const statusAfter = (signal: NodeJS.Signals) => 128 + constants.signals[signal];
 
 /** Runs one program at a time. After a signal, it waits for that program, because Terraform must save its state, and starts no more. */
 export class Steps {
-  private child?: ChildProcess;
   private signal?: NodeJS.Signals;
+  private interrupt?: () => Promise<void>;
 
   public constructor() {
     for (const signal of ["SIGINT", "SIGTERM", "SIGHUP"] as const) {
       process.on(signal, () => {
-        this.signal = signal;
-        // The terminal sends the other signals to all processes.
-        if (signal === "SIGTERM") {
-          this.child?.kill(signal);
+        // npm forwards a signal that this process can already have got.
+        if (this.signal === undefined) {
+          this.signal = signal;
+          void this.interrupt?.();
         }
       });
     }
@@ -40,14 +42,29 @@ export class Steps {
 
     // With this variable, Terraform does not advise its own commands, which would not work in the project's folder.
     const env = { TF_IN_AUTOMATION: "1", ...process.env };
-    this.child = spawn(program, args, { env, stdio: reader === undefined ? OWN_STREAMS : DIALOG_STREAMS });
+    const witness = new Witness();
+    const child = spawn(program, args, { env, stdio: reader === undefined ? OWN_STREAMS : DIALOG_STREAMS });
     for (const stream of STREAMS) {
       const sink = dialogSink((line) => reader?.[stream](line));
-      this.child[stream]?.on("data", (data) => sink.write(data)).on("end", () => sink.flush());
+      child[stream]?.on("data", (data) => sink.write(data)).on("end", () => sink.flush());
     }
-    const [status, signal] = await once(this.child, "close").catch((error) => Promise.reject(startFailure(program, error)));
+    this.interrupt = async () => {
+      if (!(await witness.gotSignal())) {
+        pressCtrlC(child, { forChildren: reader !== undefined });
+      }
+    };
+    const [status, signal] = await once(child, "close")
+      .catch((error) => Promise.reject(startFailure(program, error)))
+      .finally(() => witness.end());
     // cdktn exits with 0 after Ctrl-C.
     const cause = this.signal ?? signal;
     return cause === null ? status : statusAfter(cause);
+  }
+}
+
+/** cdktn expects Terraform to get the signal too. The programs without a reader, cdktf and `create-secrets`, stop their children themselves. */
+function pressCtrlC({ pid, exitCode, signalCode }: ChildProcess, { forChildren }: { readonly forChildren: boolean }): void {
+  if (pid !== undefined && exitCode === null && signalCode === null) {
+    signalAll(forChildren ? withDescendants([pid]) : [pid], "SIGINT");
   }
 }

@@ -1,7 +1,13 @@
 import { writeFileSync } from "fs";
 import { join } from "path";
-import { chosenStacksWithSecrets } from "../../../cli/deploy-script/chosen-stacks";
+import { chosenStacks, hasSecrets } from "../../../cli/deploy-script/chosen-stacks";
+import { parseOptions } from "../../../cli/deploy-script/options";
 import { enterProject } from "./project";
+
+function chosenStacksWithSecrets(args: readonly string[]): string[] {
+  const options = parseOptions(args);
+  return chosenStacks(options).filter((name) => hasSecrets(options, name));
+}
 
 test("chooses the only stack without its name", () => {
   enterProject("prod");

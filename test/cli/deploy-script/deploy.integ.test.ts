@@ -1,4 +1,4 @@
-import { readFileSync, writeFileSync } from "fs";
+import { readFileSync, renameSync, writeFileSync } from "fs";
 import { join } from "path";
 import { deploy } from "../../../cli/deploy-script/deploy";
 import { libraryGlobals } from "../library-globals";
@@ -7,15 +7,24 @@ import { interceptSignals } from "./signals";
 
 const RETRY = "Correct the cause, and run the same command again.";
 
+interface Run {
+  readonly stacks?: string[];
+  readonly cdk?: "cdktn" | "cdktf";
+  readonly args?: string[];
+  readonly env?: object;
+  readonly prepare?: (folder: string) => void;
+}
+
 afterEach(() => jest.restoreAllMocks());
 
 /** Deploys a stack with shell code in place of cdktn and the library's command. */
-async function deployWith(code: string, stack = "prod", cdk: "cdktn" | "cdktf" = "cdktn") {
-  const folder = enterProject(stack);
+async function deployWith(code: string, { stacks = ["prod"], cdk = "cdktn", args = ["--auto-approve"], env, prepare }: Run = {}) {
+  const folder = enterProject(...stacks);
+  prepare?.(folder);
   for (const name of [cdk, "mesos-constructs"]) {
     writeFileSync(join(folder, name), `#!/bin/sh\necho "${name} $*" >> calls\n${code}\n`, { mode: 0o755 });
   }
-  jest.replaceProperty(libraryGlobals.process, "env", { PATH: folder });
+  jest.replaceProperty(libraryGlobals.process, "env", { PATH: folder, ...env });
   interceptSignals();
 
   const printed = { stdout: "", stderr: "" };
@@ -23,7 +32,7 @@ async function deployWith(code: string, stack = "prod", cdk: "cdktn" | "cdktf" =
     jest.spyOn(libraryGlobals.process[stream], "write").mockImplementation((text) => Boolean((printed[stream] += text)));
   }
 
-  const status = await deploy(cdk, ["--auto-approve"]);
+  const status = await deploy(cdk, args);
   return { status, ...printed, calls: readFileSync(join(folder, "calls"), "utf8").trimEnd().split("\n") };
 }
 
@@ -57,12 +66,57 @@ test("does not deploy without the secrets", async () => {
 });
 
 test.each([
-  ["cdktn", `\ncdktn failed with the exit status 3; see its output above.\n${RETRY}\n`],
+  ["cdktn", `\nThe deployment of apps did not finish.\ncdktn failed with the exit status 3; see its output above.\n${RETRY}\n`],
   ["cdktf", ""],
 ] as const)("deploys a stack without secrets with %s, and adds a result only for cdktn", async (cdk, stderr) => {
-  expect(await deployWith('[ "$1" = synth ] || exit 3', "apps", cdk)).toMatchObject({
+  expect(await deployWith('[ "$1" = synth ] || exit 3', { stacks: ["apps"], cdk })).toMatchObject({
     status: 3,
     calls: [`${cdk} synth`, `${cdk} deploy --skip-synth --auto-approve`],
     stderr,
   });
+});
+
+describe("exits with 1", () => {
+  const DEPLOYED = "echo 'prod  Apply complete! Resources: 1 added.'";
+
+  test.each([
+    ["was not approved", "echo 'apps  Do you want to perform these actions?'", "The plan of apps was not approved"],
+    ["has never started", "true", "The deployment of apps did not finish"],
+  ])("if one of the named stacks %s", async (_, code, text) => {
+    const run = { stacks: ["prod", "apps"], args: ["*"] };
+    expect(await deployWith(`[ "$1" = deploy ] || exit 0; ${DEPLOYED}; ${code}`, run)).toMatchObject({
+      status: 1,
+      stderr: expect.stringContaining(`Deployed prod: 1 added.\n${text}`),
+    });
+  });
+
+  test.each([[[]], [["--outputs-file=own.json"]]])("if cdktf has skipped a stack, with the arguments %j", async (args) => {
+    const stacks = ["prod", "web"];
+    const prepare = (folder: string) =>
+      stacks.forEach((name) => writeFileSync(join(folder, "cdktf.out", name, "cdk.tf.json"), '{"output": {"url": {}}}'));
+    const code = `[ "$1" = deploy ] || exit 0; echo '{"prod": {}}' > "\${3#--outputs-file=}"`;
+    expect(await deployWith(code, { stacks, cdk: "cdktf", args: [...args, "*"], prepare })).toMatchObject({
+      status: 1,
+      stderr: "\nThe plan of web was not approved, so it was not applied.\n",
+    });
+  });
+});
+
+test.each<[string, object, string | undefined, string]>([
+  ["--output dist", { CDKTF_OUTPUT: "other" }, "other", " --output=dist"],
+  ["--output=dist --app=other", {}, undefined, " --app=other --output=dist"],
+  ["-o dist -a other", {}, undefined, " --app=other --output=dist"],
+  ["-o=dist -a=other", {}, undefined, " --app=other --output=dist"],
+  ["prod", { CDKTF_OUTPUT: "dist" }, "other", ""],
+  ["prod", {}, "dist", ""],
+])("with %s, %j, and the configured folder %s, all steps use one app and one folder", async (args, env, output, ofSynth) => {
+  const prepare = (folder: string) => {
+    renameSync(join(folder, "cdktf.out"), join(folder, "dist"));
+    writeFileSync(join(folder, "cdktf.json"), JSON.stringify({ output }));
+  };
+  expect((await deployWith("true", { args: args.split(" "), env, prepare })).calls).toEqual([
+    `cdktn synth${ofSynth}`,
+    "mesos-constructs create-secrets --output=dist prod",
+    `cdktn deploy --skip-synth ${args}`,
+  ]);
 });

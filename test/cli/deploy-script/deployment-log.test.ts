@@ -2,10 +2,11 @@ import { DeploymentLog } from "../../../cli/deploy-script/deployment-log";
 
 const INIT = "Initializing the backend...";
 
-function read(stdout: string[], stderr: string[] = []) {
+function read(stdout: string[], stderr: string[] = [], stacks = ["prod"]) {
   const shown: string[] = [];
   const errors: string[] = [];
   const log = new DeploymentLog(
+    stacks,
     (line) => shown.push(line),
     (line) => errors.push(line),
   );
@@ -17,8 +18,7 @@ function read(stdout: string[], stderr: string[] = []) {
 describe("standard output", () => {
   test("is unchanged until a stack starts", () => {
     const lines = ["", "Notice  A new version exists", `Next: prod  ${INIT}`];
-    const { log, shown } = read(lines);
-    expect([shown, log.stacks.size]).toEqual([lines, 0]);
+    expect(read(lines).shown).toEqual(lines);
   });
 
   test("of one stack loses the stack's name, but keeps its colors and indentation", () => {
@@ -27,8 +27,8 @@ describe("standard output", () => {
   });
 
   test("of several stacks has the stack's name in each line", () => {
-    const { shown } = read([`prod  ${INIT}`, `web  ${INIT}`, "prod  first", "second", "web  third"]);
-    expect(shown).toEqual([INIT, `web  ${INIT}`, "prod  first", "prod  second", "web  third"]);
+    const { shown } = read([`prod  ${INIT}`, `web  ${INIT}`, "prod  first", "second", "web  third"], [], ["prod", "web"]);
+    expect(shown).toEqual([`prod  ${INIT}`, `web  ${INIT}`, "prod  first", "prod  second", "web  third"]);
   });
 
   test("keeps a stack's errors if Terraform initializes it again", () => {

@@ -1,4 +1,5 @@
 import { DeploymentLog } from "../../../cli/deploy-script/deployment-log";
+import { parseOptions } from "../../../cli/deploy-script/options";
 import { deploymentResult } from "../../../cli/deploy-script/result";
 
 // The formats are those of cdktn 0.24 and Terraform 1.11.
@@ -23,10 +24,10 @@ const MESSAGE = [`mesos-constructs: ${CAUSE[0]}`, ...CAUSE.slice(1)];
 function deployment(stdout: string[], status = 0, stderr: string[] = []) {
   const shown: string[] = [];
   const show = (line: string) => void shown.push(line);
-  const log = new DeploymentLog(show, show);
+  const log = new DeploymentLog(stdout.includes(`web  ${INIT}`) ? ["prod", "web"] : ["prod"], show, show);
   [`prod  ${INIT}`, ...stdout].flatMap((text) => text.split("\n")).forEach((line) => log.stdout(line));
   stderr.forEach((line) => log.stderr(line));
-  return { shown, result: deploymentResult(log, { status, isInterrupted: status === 130 }) };
+  return { shown, result: deploymentResult(log, { status, isInterrupted: status === 130, options: parseOptions([]) }) };
 }
 
 function error(title: string, detail: string): string[] {

@@ -1,4 +1,5 @@
 import { DeploymentLog } from "../../../cli/deploy-script/deployment-log";
+import { parseOptions } from "../../../cli/deploy-script/options";
 import { deploymentResult, notStarted, synthesisErrors } from "../../../cli/deploy-script/result";
 
 const COMMAND = "npx --no-install mesos-constructs";
@@ -8,11 +9,11 @@ const COMPLETE = "Apply complete! Resources: 1 added.";
 const PROD = "prod  Initializing the backend...";
 const WEB = "web  Initializing the backend...";
 
-function resultOf(stdout: string[], { status = 1, isInterrupted = false, stderr = "" } = {}): string[] {
-  const log = new DeploymentLog(jest.fn(), jest.fn());
+function resultOf(stdout: string[], { status = 1, isInterrupted = false, stderr = "", args = [] as string[] } = {}): string[] {
+  const log = new DeploymentLog(stdout.includes(WEB) ? ["prod", "web"] : ["prod"], jest.fn(), jest.fn());
   stdout.forEach((line) => log.stdout(line));
   log.stderr(stderr);
-  return deploymentResult(log, { status, isInterrupted });
+  return deploymentResult(log, { status, isInterrupted, options: parseOptions(args) });
 }
 
 function failedStep(...output: string[]): string[] {
@@ -51,6 +52,25 @@ describe("a deployment without errors", () => {
       "The deployment of prod was interrupted.",
       "To finish the deployment, run the same command again.",
     ]);
+  });
+
+  test("does not ask to repeat a deployment that has finished despite an interruption", () => {
+    expect(resultOf([PROD, COMPLETE], { status: 143, isInterrupted: true }).slice(0, 3)).toEqual([
+      "Deployed prod: 1 added.",
+      "Terraform finished despite the interruption.",
+      `Health:       ${COMMAND} status`,
+    ]);
+  });
+
+  test("keeps the user's stack, app, and folder in its advice", () => {
+    const args = ["prod", "-a", "node other.js", "-o", "dist"];
+    expect(resultOf([PROD, COMPLETE], { status: 0, args }).slice(1)).toEqual([
+      `Health:       ${COMMAND} status --output=dist`,
+      "All outputs:  cdktn output prod '--app=node other.js' --output=dist",
+    ]);
+    expect(resultOf([PROD, QUESTION], { status: 0, stderr: "stdin is not a TTY", args })[1]).toContain(
+      "run: npm run deploy -- prod -a 'node other.js' -o dist --auto-approve",
+    );
   });
 
   test("reports a failure of cdktn itself", () => {
@@ -101,6 +121,19 @@ describe("a failed deployment", () => {
 
   test("does not warn about the state if a provider uses the same words", () => {
     expect(resultOf([PROD, "Error: updating the workflow: Failed to save state"]).at(-1)).toBe(RETRY);
+  });
+
+  test("joins the consents of all refusals", () => {
+    const refusal = (name: string) => [
+      "Error: Resource postcondition failed",
+      "Why",
+      `  MESOS_CONSTRUCTS_ACCEPT_LOSS=old,${name}`,
+    ];
+    expect(resultOf([PROD, ...["a", "b", "c", "d"].flatMap(refusal)]).slice(-3)).toEqual([
+      expect.stringContaining("Read all 4 refusals"),
+      "  MESOS_CONSTRUCTS_ACCEPT_LOSS=old,a,b,c,d",
+      RETRY,
+    ]);
   });
 
   test("says how to migrate the state", () => {

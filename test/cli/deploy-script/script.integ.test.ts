@@ -67,7 +67,7 @@ test("the package has the program", () => {
 });
 
 test.each([
-  ["deploy", "synth\ncreate-secrets staging\ndeploy --skip-synth staging --auto-approve\n\ncdktn failed"],
+  ["deploy", "synth\ncreate-secrets staging\ndeploy --skip-synth staging --auto-approve\n\nThe deployment of staging did not"],
   ["create-secrets", "synth\ncreate-secrets staging\n\nNothing was deployed, because create-secrets failed"],
   ["synth", "synth\n\nNothing was deployed, because the synthesis failed"],
 ])("stops if %s fails, and keeps its exit status", async (failing, text) => {
@@ -108,7 +108,9 @@ describe("with several stacks", () => {
 
     expect(ended).toEqual({
       status: 3,
-      text: "cdktf synth\nmesos-constructs create-secrets staging\ncdktf deploy --skip-synth staging\n",
+      text: expect.stringMatching(
+        /^cdktf synth\nmesos-constructs create-secrets staging\ncdktf deploy --skip-synth \S+ staging\n$/,
+      ),
     });
   });
 });
@@ -125,7 +127,24 @@ test("after Ctrl-C, waits until the state is saved", async () => {
   await once(child.stdout, "data");
   process.kill(-Number(child.pid), "SIGINT");
 
-  expect(await ended).toEqual({ status: 130, text: expect.stringContaining("saved\n\nTo finish the deployment") });
+  expect(await ended).toEqual({ status: 130, text: expect.stringMatching(/saved\n\n.* interrupted.\nTo finish the deployment/) });
+});
+
+test.each([
+  ["SIGINT", "the script alone", 1, 130],
+  ["SIGTERM", "the script alone", 1, 143],
+  ["SIGINT", "all processes", -1, 130],
+])("after %s to %s, Terraform gets exactly one signal", async (signal, _, sign, status) => {
+  const terraform = `process.on("SIGINT", () => { console.log("signal"); setTimeout(process.exit, 900); });
+    console.log("applying"); setTimeout(() => {}, 10000);`;
+  const { child, ended } = start(SCRIPT, `[ "$1" = deploy ] || exit 0; trap : INT TERM; node -e '${terraform}'; exit 0`);
+  await once(child.stdout, "data");
+  process.kill(sign * Number(child.pid), signal);
+
+  expect(await ended).toEqual({
+    status,
+    text: expect.stringMatching(/^applying\nsignal\n\nThe deployment of staging was inter/),
+  });
 });
 
 test("in a terminal, shows a question before its line ends, and passes on the answer", async () => {

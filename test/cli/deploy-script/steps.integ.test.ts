@@ -55,18 +55,18 @@ test("names a missing program", async () => {
   await expect(newSteps().steps.run("missing-program", [])).rejects.toThrow("missing-program is not in the PATH");
 });
 
-test.each<[NodeJS.Signals, string, number, string[]]>([
-  ["SIGINT", "waits for", 130, ["saved"]],
-  ["SIGHUP", "waits for", 129, ["saved"]],
-  ["SIGTERM", "stops", 143, []],
-])("after %s, %s the running program", async (signal, _, status, stdout) => {
+test.each<[NodeJS.Signals, number]>([
+  ["SIGINT", 130],
+  ["SIGHUP", 129],
+  ["SIGTERM", 143],
+])("after %s, waits for the running program", async (signal, status) => {
   const { steps, run, deliver } = newSteps();
   const delivered = join(folder, signal);
   const ended = run(`until [ -e ${delivered} ]; do sleep 0.01; done; echo saved`);
   deliver(signal);
   writeFileSync(delivered, "");
 
-  expect(await ended).toMatchObject({ status, stdout });
+  expect(await ended).toMatchObject({ status, stdout: ["saved"] });
   expect(steps.isInterrupted).toBe(true);
 });
 

@@ -1,0 +1,69 @@
+import { existsSync, readFileSync } from "node:fs";
+import { Command } from "commander";
+import { IS_REHEARSAL, isForeignOutput } from "../../lib/core/rehearsal";
+import { Failure } from "../failure";
+import { parseJson } from "../parse-json";
+import { DEFAULT_OUTPUT, foreignOutput } from "../stacks/stacks";
+
+/** The options of `cdktn deploy` whose values could be mistaken for stacks. */
+const OPTIONS_WITH_VALUES = [
+  "-a, --app <command>",
+  "-o, --output <folder>",
+  "--outputs-file <file>",
+  "--parallelism <number>",
+  "--terraform-parallelism <number>",
+  "--var <assignments...>",
+  "--var-file <files...>",
+  "--log-level <level>",
+  "--log-file-directory <folder>",
+  "--context-json <json>",
+  "--experimental-provider-schema-cache-path <folder>",
+];
+
+/** What the user's arguments mean for each step. */
+export interface Options {
+  /** The folder of the synthesized stacks. */
+  readonly output: string;
+  /** The names of stacks, which can have wildcards. */
+  readonly patterns: readonly string[];
+  readonly outputsFile?: string;
+  /** The arguments that choose the app and the folder. cdktn finds those of the environment and of `cdktf.json` itself. */
+  readonly appArgs: readonly string[];
+  /** All of the user's arguments. */
+  readonly args: readonly string[];
+}
+
+/** As in cdktn, an argument overrides the environment, and the environment overrides `cdktf.json`. */
+export function parseOptions(args: readonly string[]): Options {
+  const command = OPTIONS_WITH_VALUES.reduce((each, option) => each.option(option), new Command());
+  // cdktn also accepts `-o=dist` and `--auto-approve true`.
+  const { operands, unknown } = command.parseOptions(args.map((word) => word.replace(/^(-[ao])=/, "$1")));
+  const patterns = [...operands, ...unknown.filter((word) => !/^(-|true$|false$)/.test(word))];
+
+  const { app, output: named, outputsFile } = command.opts<{ app?: string; output?: string; outputsFile?: string }>();
+  const output = named ?? process.env.CDKTF_OUTPUT ?? configuredOutput() ?? DEFAULT_OUTPUT;
+  checkRehearsal(app, output);
+
+  const appArgs = [...(app === undefined ? [] : [`--app=${app}`]), ...(named === undefined ? [] : [`--output=${named}`])];
+  return { output, patterns, outputsFile: outputsFile ?? process.env.CDKTF_OUTPUTS_FILE, appArgs, args };
+}
+
+/** The library's command reads neither the environment nor `cdktf.json`. */
+export function folderArgs({ output }: Options): string[] {
+  return output === DEFAULT_OUTPUT ? [] : [`--output=${output}`];
+}
+
+/** The synthesis reports an invalid file. */
+function configuredOutput(): string | undefined {
+  return existsSync("cdktf.json") ? parseJson<{ output?: string }>(readFileSync("cdktf.json", "utf8"))?.output : undefined;
+}
+
+/** Only the app and the folder of `local run` have stacks for the emulated AWS. */
+function checkRehearsal(app: string | undefined, output: string): void {
+  if (isForeignOutput(output)) {
+    throw foreignOutput(output);
+  }
+  if (IS_REHEARSAL && app !== undefined) {
+    throw new Failure(`--app must be unset under local run, which has a separate synthesis, got ${app}`, "omit it");
+  }
+}
