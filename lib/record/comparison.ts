@@ -120,7 +120,7 @@ export function refusal(stackPath: string): { readonly condition: string; readon
       lines(losses, "- "),
       `%{if ${hasAny(calls)}}If you have renamed or moved constructs, keep everything with this code. Put it directly below the line that creates the stack, in place of any call for the same path:`,
       `${lines(calls)}%{else}To keep everything, undo the edit. If you have renamed or moved a construct, name its former path with FormerPaths.%{endif}`,
-      howToConsent(`\${join(",", distinct(concat(${PROGRAM}.accepted, ${LOST}[*].name)))}`),
+      howToConsent(`\${join(",", distinct(${LOST}[*].name))}`),
     ].join("\n\n"),
   };
 }

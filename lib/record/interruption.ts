@@ -23,8 +23,7 @@ export function refuseInterruption({ owner, consent, when, harm, advice }: Inter
     return [];
   }
   const problem = `[${escapeTemplate(owner.node.path)}] This plan would ${harm}. ${advice}`;
-  const names = escapeTemplate([...acceptedLosses(), name].join());
-  return [{ condition: `\${!(${when})}`, error_message: `${problem}\n\n${howToConsent(names)}` }];
+  return [{ condition: `\${!(${when})}`, error_message: `${problem}\n\n${howToConsent(name)}` }];
 }
 
 /** Terraform deletes a resource before it updates those that point to it, so an earlier deployment must point them elsewhere. */

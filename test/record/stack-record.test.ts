@@ -39,6 +39,12 @@ test("stores no consent", () => {
   expect(accepting(["test/ZooKeeper"], () => storedBy(withEnsemble()))).toEqual(storedBy(withEnsemble()));
 });
 
+test("each refusal keeps the accepted names in its consent", () => {
+  const values = accepting(["test/Other"], () => Testing.synth(withEnsemble())).match(/(?<=ACCEPT_LOSS=)[^,"]*/g) ?? [];
+  expect(values.length).toBeGreaterThan(3);
+  expect([...new Set(values)]).toEqual(["test/Other"]);
+});
+
 test("is not part of snapshots", () => {
   expect(SynthesizedCluster.fromJson(Testing.synth(withEnsemble())).text).not.toContain(RECORD_NAME);
 });

@@ -90,7 +90,7 @@ export class PrivateZone extends Route53Zone {
       error_message:
         `[${escapeTemplate(network.node.path)}] The zone \${self.name} lacks the network's VPC, and adding that VPC takes the zone's names ` +
         "from all other VPCs; afterwards, deploy their associations again without the variable below. " +
-        howToConsent(escapeTemplate([...acceptedLosses(), this.consent].join())),
+        howToConsent(this.consent),
     };
   }
 }

@@ -97,8 +97,9 @@ class VolumeGuard(object):
         # type: (Dict[str, str]) -> None
         unaccepted = self._unaccepted(losses)
         if unaccepted:
+            names = sorted(self.accepted.union(map(short_name, unaccepted)))
             self.mesos.fail(
                 "cannot remove agents that can have data: %s. Keep the machines, or give up their data by applying again with "
                 "the environment variable %s=%s"
-                % (self._describe(unaccepted), ACCEPT_LOSS, ",".join(sorted(map(short_name, losses))))
+                % (self._describe(unaccepted), ACCEPT_LOSS, ",".join(names))
             )

@@ -152,7 +152,9 @@ describe("before a pool shrinks, a master", () => {
     prepare();
     const refused = await run("shrink", ["2", "accept=agents-0003"], pool);
     expect({ status: refused.status, calls: master.calls }).toEqual({ status: 1, calls: [] });
-    expect(refused.lines.at(-1)).toMatch(new RegExp(`${host(4)} ${reason}.* MESOS_CONSTRUCTS_ACCEPT_LOSS=agents-0004$`));
+    expect(refused.lines.at(-1)).toMatch(
+      new RegExp(`${host(4)} ${reason}.* MESOS_CONSTRUCTS_ACCEPT_LOSS=agents-0003,agents-0004$`),
+    );
     const { status, lines } = await run("shrink", ["2", "accept=agents-0004"], pool);
     expect([status, lines[0]]).toEqual([0, expect.stringMatching(`warning: ${host(4)} leaves, although it ${reason}`)]);
   });
