@@ -71,6 +71,50 @@ test("hides the old value after the reference has left the stack", () => {
   expect(all).not.toContain(LICENSE);
 });
 
+describe("a new tag", () => {
+  const REPOSITORY = "registry.example.com:5000/former-output";
+  const docker = (image: string) => ({ docker: { image } });
+  const deployedWithState = (plan: EditedPlan) =>
+    plan.json.resource_changes.map(({ address }) => ({ address, values: {}, depends_on: [STATE] }));
+
+  function differencesOf(key: string, old: object, current: object, expression = `\${${OUTPUT}}`) {
+    const plan = planWith(WEB, key, expression).rerun(WEB, ({ before, after }) => {
+      Object.assign(before, { [key]: JSON.stringify(old), user: "ada" });
+      after[key] = JSON.stringify(current);
+    });
+    readsState(plan, deployedWithState(plan));
+    return plan.review.steps.flatMap(({ differences = [] }) => differences.map((each) => [each.name, ...each.lines].join(" ")));
+  }
+
+  test.each<[string, string, (image: string) => object]>([
+    ["container", ".docker.image", docker],
+    ["/shop/web", ".container.docker.image", (image) => ({ container: docker(image) })],
+    ["containers", "[0].image.id", (id) => [{ image: { id } }]],
+    ["docker", ".image", (image) => ({ image })],
+    ["ucr", ".image.id", (id) => ({ image: { id } })],
+  ])("in %s%s is shown without a different stack's repository", (key, field, valueWith) => {
+    expect(differencesOf(key, valueWith(`${REPOSITORY}:1.0`), valueWith(`${REPOSITORY}:1.1@sha256:0a`))).toEqual([
+      `${key}${field} - (hidden):1.0 + (hidden):1.1@sha256:0a`,
+    ]);
+  });
+
+  test.each([
+    ["field", { ...docker(`${REPOSITORY}:1.1`), [LICENSE]: LICENSE }],
+    ["repository", docker("other:1.1")],
+  ])("does not conceal a new %s", (_, current) => {
+    expect(differencesOf("container", docker(`${REPOSITORY}:1.0`), current)).toEqual([
+      "container.docker.image - (hidden):1.0 + (hidden):1.1",
+      "container",
+    ]);
+  });
+
+  test("from a variable is shown with its repository, although the step waits for a different stack", () => {
+    expect(differencesOf("container", docker("shop:1.0"), docker("shop:1.1"), "shop:${var.tag}")).toEqual([
+      "container.docker.image - shop:1.0 + shop:1.1",
+    ]);
+  });
+});
+
 test("hides an output in names and messages", () => {
   const plan = planWith(NODE, `/etc/${LICENSE}`, "text").add(`aws_sqs_queue.own["${LICENSE}"]`, { actions: ["create"] });
   const checks = [{ address: { kind: "check" }, instances: [{ problems: [{ message: `${LICENSE} has expired` }] }] }];

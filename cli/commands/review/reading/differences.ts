@@ -3,8 +3,9 @@ import { mayNamePassword } from "../../../../lib/contracts/secrets/secret-names"
 import { isPlainObject } from "../../../../lib/core/plain-object";
 import { groupsOf } from "../../../collections";
 import { parseJson } from "../../../parse-json";
+import { hasSameRepository, isImage, printableImages } from "./images";
 import { continuedSecrets, redacted } from "./redaction";
-import { changedKeys, keysOf, partOf, Value, Versions } from "./values";
+import { changedKeys, isChanged, keysOf, partOf, Value, Versions } from "./values";
 
 /** A file, a package, or a field that changes. It contains nothing secret. */
 export interface Difference {
@@ -59,16 +60,32 @@ function whyFileIsHidden(path: string, modes: Versions, values: readonly Value[]
 export function fieldDifferences(values: Versions, keys: readonly string[]): Difference[] {
   return keys.flatMap((key) => {
     const { before, after } = partOf(values, key);
-    if (before.isSensitive || after.isSensitive || after.isUnknown || after.isForeign) {
+    if (before.isSensitive || after.isSensitive || after.isUnknown) {
       return differenceOf(key, [before], [after]);
     }
     const fields = { before: before.as(fieldsOf(key, before)), after: after.as(fieldsOf(key, after)) };
-    return changedKeys(fields).map((name) => {
-      const isVariable = /(^|\.)(env|environment)\b/.test(name);
-      const reason = isVariable ? "a variable" : mayNamePassword(name) ? "can contain a secret" : undefined;
-      return differenceOf(name, [fields.before.get(name)], [fields.after.get(name)], reason);
+    const changed = changedKeys(fields);
+    const images = changed.filter((name) => isImage(key, name) && isChanged(printableImages(partOf(fields, name))));
+    const ofImages = images.map((name) => {
+      const image = printableImages(partOf(fields, name));
+      return differenceOf(name, [image.before], [image.after]);
     });
+
+    // Even the names of the other fields can come from a different stack.
+    if (after.isForeign) {
+      const isAll =
+        changed.length > 0 && changed.every((name) => images.includes(name) && hasSameRepository(partOf(fields, name)));
+      return isAll ? ofImages : [...ofImages, differenceOf(key, [before], [after])];
+    }
+    const others = changed.filter((name) => !images.includes(name));
+    return [...ofImages, ...others.map((name) => fieldDifference(name, partOf(fields, name)))];
   });
+}
+
+function fieldDifference(name: string, { before, after }: Versions): Difference {
+  const isVariable = /(^|\.)(env|environment)\b/.test(name);
+  const reason = isVariable ? "a variable" : mayNamePassword(name) ? "can contain a secret" : undefined;
+  return differenceOf(name, [before], [after], reason);
 }
 
 function fieldsOf(name: string, { exists, text }: Value): Record<string, string> {
