@@ -2,6 +2,9 @@
 import { ConfigurationError, ErrorDetails } from "../core/errors";
 import { WarningDetails, withId } from "../core/warning-ids";
 
+/** Terraform reads this pattern too. */
+export const EMPTY_TAG = /[:@]$|:@/;
+
 const FIX = "add the tag, as in shop:1.4, or set the variable that supplies it";
 
 /** Refuses a name that no agent can pull. */
@@ -20,6 +23,10 @@ export function imageTagWarning(property: string, image: string | undefined): Wa
   return withId("empty-image-tag", emptyTag(property, image) ?? unset);
 }
 
+export function emptyTagDetails(property: string): ErrorDetails {
+  return { what: `${property} must not have an empty tag or digest`, fix: FIX };
+}
+
 function emptyTag(property: string, image = ""): ErrorDetails | undefined {
-  return /[:@]$|:@/.test(image) ? { what: `${property} must not have an empty tag or digest`, got: image, fix: FIX } : undefined;
+  return EMPTY_TAG.test(image) ? { ...emptyTagDetails(property), got: image } : undefined;
 }

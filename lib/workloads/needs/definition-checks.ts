@@ -1,16 +1,21 @@
 import { checkLater } from "../../core/check-later";
 import { checkImageTag, imageTagWarning } from "../../settings/image-tags";
 import { plainSecretWarning } from "../secrets/plain-secrets";
+import { refuseEmptyTags } from "./planned-tags";
 import { TaskNeeds } from "./task-needs";
 
 /** Checks the user's images and variables, before the library adds its own variables. */
-export function checkDefinition({ scope, kind, requirements, definition }: TaskNeeds): void {
+export function checkDefinition(needs: TaskNeeds): void {
+  const { scope, kind, requirements, definition } = needs;
   const { subject, instances } = requirements;
   const property = `image of ${subject}`;
 
   // A deployment that starts no task succeeds with any image, so such stacks must keep working.
   if (kind !== "job" && instances !== 0) {
     definition.images.forEach((image) => checkImageTag(scope.node.path, property, image));
+  }
+  if (kind === "job" || instances !== 0) {
+    refuseEmptyTags(needs, property);
   }
 
   const warnings = [

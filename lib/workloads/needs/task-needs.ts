@@ -88,6 +88,12 @@ export class TaskNeeds {
     addDependency(this.step, [resource]);
   }
 
+  /** Adds a precondition to the release. Both texts are Terraform templates. */
+  public require(condition: { readonly condition: string; readonly errorMessage: string }): void {
+    const { lifecycle } = this.step;
+    this.step.lifecycle = { ...lifecycle, precondition: [...(lifecycle?.precondition ?? []), condition] };
+  }
+
   private runsOn(pool: IMesosAgentPool): boolean {
     const matches = this.matches.get(pool) ?? canEverRun(pool, this.requirements);
     this.matches.set(pool, matches);
