@@ -100,6 +100,5 @@ class VolumeGuard(object):
             names = sorted(self.accepted.union(map(short_name, unaccepted)))
             self.mesos.fail(
                 "cannot remove agents that can have data: %s. Keep the machines, or give up their data by applying again with "
-                "the environment variable %s=%s"
-                % (self._describe(unaccepted), ACCEPT_LOSS, ",".join(names))
+                "the environment variable %s=%s" % (self._describe(unaccepted), ACCEPT_LOSS, ",".join(names))
             )
