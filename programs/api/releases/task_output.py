@@ -91,6 +91,23 @@ def sandbox_tails(agent_id, task_id):
     return tail(folder + "/stdout"), errors, tail("/stderr") if folder else errors, group != "tasks"
 
 
+def check_failure(executor_log, task_id):
+    # type: (str, str) -> str
+    """Most checks fail while their task starts, so a later success cancels a failure."""
+    reason, status, subject = "", "", "for task '%s'" % task_id
+    for line in executor_log.split("\n"):
+        event, _, detail = line.partition("health check %s " % subject)[2].partition(": ")
+        if event == "returned":
+            status = detail
+        elif event == "failed":
+            # Mesos decodes a command's status twice, and so reports 1 as the signal Hangup.
+            is_status = status and re.match("Command (?!timed out)", detail)
+            reason = "Command exited with status " + status if is_status else detail
+        elif line.endswith(("health update, healthy: true", subject + ", task is healthy")):
+            reason = ""
+    return reason
+
+
 def fetch_output(client, task):
     # type: (FrameworkClient, Json) -> TaskOutput
     config, task_id = client.step.config, task.get("taskId") or task["id"]
@@ -106,9 +123,7 @@ def fetch_output(client, task):
         lines = [line.rstrip() for line in text.splitlines() if line.strip()]
         return [line[:LINE_LENGTH] + ("..." if line[LINE_LENGTH:] else "") for line in lines]
 
-    # Most checks fail while their task starts, so a later success cancels a failure.
-    events = r"health check for task '%s' failed: (.*)|health update(?:, healthy: true| for task '%s', task is healthy)"
-    reasons = printable(([""] + re.findall(events % ((re.escape(task_id),) * 2), executor_log))[-1])
+    reasons = printable(check_failure(executor_log, task_id))
     # The agent checks a path before it opens it as root. A running container could swap in a link to any file between the two.
     if config.get("isOfTeam") and not has_ended:
         out = errors = ""

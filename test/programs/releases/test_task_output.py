@@ -157,13 +157,15 @@ class TaskOutput(ProgramCase):
     def test_finds_the_last_failure_of_the_check_unless_it_has_passed_since(self):
         refused = "curl exited with status 7: curl: (7) Failed to connect to 127.0.0.1 port 80"
         rejected = "Unexpected HTTP response code: 400 Bad Request"
+        returned = logged("checker_process", f"COMMAND health check for task '{TASK}' returned: 3")
         update = "Received task health update, healthy: "
         self.assert_results(
             self.check_of,
             [
                 (failed_check(refused + "\n"), refused),
                 (failed_check(refused + "\n") + failed_check(rejected) + logged("executor", update + "false"), rejected),
-                (failed_check("Command exited with status 1", "COMMAND"), "Command exited with status 1"),
+                (returned + failed_check("Command terminated with signal Quit", "COMMAND"), "Command exited with status 3"),
+                (returned + failed_check("Command timed out after 1secs", "COMMAND"), "Command timed out after 1secs"),
                 (failed_check(refused) + logged("executor", update + "true"), None),
                 (logged("executor", update + "true") + failed_check(rejected), rejected),
                 (failed_check(rejected, task=TASK + "0"), None),
