@@ -17,7 +17,13 @@ async function releaseBenchmark(once) {
     const { ours, byHand, crashing } = await releasesByTurns(platform, once ? 1 : ROUNDS);
     return [
       comparison({ what: "terraform apply", unit: "ms", values: ours, against: byHand, budget: 2.3, target: 1.5 }),
-      comparison({ what: "a crash and its rollback, against a good release", unit: "ms", values: crashing, against: ours, budget: 1 }),
+      comparison({
+        what: "a crash and its rollback, against a good release",
+        unit: "ms",
+        values: crashing,
+        against: ours,
+        budget: 1,
+      }),
     ];
   } finally {
     await platform.remove();

@@ -35,7 +35,8 @@ const CLIENT_FIELDS = ["again", "certificate", "credentials", "endpoints", "ifLe
 /** The fields that a script names, and never gets. */
 const NOT_INPUT: Readonly<Record<string, readonly string[]>> = {
   // These share code with a different program, which gets the fields.
-  "api.deploy_with_secrets": ["job"],
+  "api.deploy": ["isOfTeam"],
+  "api.deploy_with_secrets": ["isOfTeam", "job"],
   "api.job_with_secrets": ["definition", "force", "kind"],
   "api.remove_setting": ["force", "resizes", "resources", "volumes", "weight", "windows"],
   "cli.drift.marathon": ["schedule"],
@@ -51,8 +52,19 @@ const NOT_INPUT: Readonly<Record<string, readonly string[]>> = {
   "update.release_gate": ["again", "credentials", "ifLeft", "seconds"],
   // It builds the input of the deploying programs from the encoded request.
   "team.release": [
-    ...["addresses", "again", "autoscaled", "definition", "dependents", "destroys", "force", "id", "ifLeft", "job"],
-    ...["keepsSchedule", "kind", "maxSeconds", "merges", "path", "rollback", "schedule", "seconds", "stopCurrentJobRuns"],
+    ...["addresses", "again", "autoscaled", "definition", "dependents", "destroys", "force", "id", "ifLeft", "isOfTeam", "job"],
+    ...[
+      "keepsSchedule",
+      "kind",
+      "maxSeconds",
+      "mayRefuseMarathon",
+      "merges",
+      "path",
+      "rollback",
+      "schedule",
+      "seconds",
+      "stopCurrentJobRuns",
+    ],
   ],
   // The variable has a quota of Mesos, the settings of zoo.cfg, or the input of the health program.
   "cli.adopt.machine": ["role"],
