@@ -1,4 +1,4 @@
-import { execFile, spawnSync } from "child_process";
+import { execFile, execFileSync, spawnSync } from "child_process";
 import { mkdirSync, symlinkSync } from "fs";
 import { delimiter, join } from "path";
 import { promisify } from "util";
@@ -27,6 +27,10 @@ interface Tools {
 
 /** Installs what most tests need, so that one line reports a failure instead of every test. Tests install the rest on first use. */
 export async function setUpTools({ isWhole, isAboveQuick }: SetUpOptions): Promise<Tools> {
+  // For a whole run, scripts/test has installed them beside the packages of npm.
+  if (isAboveQuick && !isWhole) {
+    execFileSync(join(PROJECT, "scripts/setup/debian-packages.sh"), { stdio: "inherit" });
+  }
   if (spawnSync("openssl", ["version"]).status !== 0) {
     throw new SetupError("openssl is not installed; install it with your package manager");
   }
