@@ -25,6 +25,9 @@ function firstFailures({ name, failures }) {
   return failures.length > 3 ? [...failures.slice(0, 2), `FAILED ${name}: ${failures.length - 2} more tests`] : failures;
 }
 
+/** @type {(name: string, reason: string) => Result} A failure that belongs to no test. */
+const failureOf = (name, reason) => ({ name, passed: 0, failures: [`FAILED ${name}: ${reason}`], skipped: [] });
+
 class TestRun {
   /** @type {Result[]} */
   #results = [];
@@ -69,7 +72,7 @@ class TestRun {
    * @param {string} reason
    */
   fail(name, reason) {
-    this.#results.push({ name, passed: 0, failures: [`FAILED ${name}: ${reason}`], skipped: [] });
+    this.#results.push(failureOf(name, reason));
   }
 
   /** @returns {{ passed: number, failed: number, skipped: number, lines: string[] }} counts, and a line per skip, retry, or failure */
@@ -100,7 +103,7 @@ class TestRun {
     rmSync(file, { force: true });
     // For example if jest finds no tests, or crashes.
     if (results.length === 0 || (status !== 0 && !results.some(({ failures }) => failures.length > 0))) {
-      results.push({ name: title, passed: 0, failures: [`FAILED ${title}: jest ended without a failed test`], skipped: [] });
+      results.push(failureOf(title, "jest ended without a failed test"));
     }
     return results;
   }
