@@ -62,7 +62,10 @@ export async function setUpTools({ isWhole, isAboveQuick }: SetUpOptions): Promi
   return { machineImages: async () => images?.() };
 }
 
-/** The path of the newest Node.js, in which the tests need a quarter less time. If it cannot be installed, that of the running one. */
+/**
+ * Installs `NEWEST_NODE`, in which the tests need a quarter less time, and returns its path. If the installation fails, prints the
+ * reason, and returns the path of the running Node.js.
+ */
 export function fastestNode(): string {
   const [reason] = missingFor(() => nodeProgram(NEWEST_NODE));
   if (reason !== undefined) {
