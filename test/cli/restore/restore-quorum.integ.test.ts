@@ -1,6 +1,7 @@
 import { readdirSync } from "fs";
 import { join } from "path";
 import { ExistingHosts, MachineAccess, MachineImage, MesosMasters, OperatingSystem, ZooKeeperEnsemble } from "../../../lib";
+import { EARLY_CHECK_PROGRAM } from "../../../lib/contracts/stack/early-check";
 import { FakeCluster } from "../../fakes/operations/fake-cluster";
 import { change } from "../../fakes/operations/fake-terraform";
 import { FakeVolumes } from "../../fakes/operations/fake-volumes";
@@ -89,7 +90,8 @@ describe("three voters", () => {
     ]);
     await expectHealthy();
     const stackFolder = join(cluster.project.folder, "cdktf.out/stacks/mesos");
-    expect(readdirSync(stackFolder)).toEqual(["cdk.tf.json", "early-check.cjs"]);
+    // Synthesis copies the early check only after a build.
+    expect(readdirSync(stackFolder).filter((name) => name !== EARLY_CHECK_PROGRAM)).toEqual(["cdk.tf.json"]);
     expect([...volumes.snapshots.values()].map(({ tags }) => tags)).toEqual(
       Array(2).fill({ Name: expect.stringMatching(/^node-1\.\S+ \S+, copied /) }),
     );
