@@ -33,8 +33,8 @@ export interface ClusterJobOptions extends MetronomeJobSettings, MetronomeDeploy
   readonly forcePullImage?: boolean;
 
   /**
-   * Jobs whose successful runs start this job. After a change to any job, the wrong job can start until you restart Metronome.
-   * A team's job therefore cannot have dependencies.
+   * Jobs whose successful runs start this job. While a job has dependencies, a deployment that updates a different job restarts
+   * Metronome's leader. Active runs continue. A team's job cannot have dependencies.
    *
    * @default - none; the job runs by its schedule, or on request
    */

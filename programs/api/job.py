@@ -4,13 +4,15 @@ from typing import List, Tuple
 
 from programs.api.frameworks.framework_client import FrameworkClient, Unavailable
 from programs.api.definitions.job_comparison import job_requests, schedules_of
+from programs.api.frameworks.job_writer import writing_jobs
 from programs.api.frameworks.metronome_client import read_job
 from programs.api.frameworks.step import Step, log, read_input
 
 
-def deploy_job(step):
-    # type: (Step) -> None
-    client, config = FrameworkClient(step), step.config
+def send_changes(client):
+    # type: (FrameworkClient) -> bool
+    """Returns whether it has created or updated the job itself."""
+    step, config = client.step, client.step.config
     job_id = config["id"]
     sent = []  # type: List[Tuple[str, str]]
     while True:
@@ -42,8 +44,16 @@ def deploy_job(step):
             step.fail("Metronome rejected %s: %s" % (job_id, client.error_text(status, response)))
     for request in pending:
         log("Metronome accepted these changes, but does not report them: " + "; ".join(request[0]))
+    return ("PUT", "/v1/jobs/" + job_id) in sent
+
+
+def deploy_job(step):
+    # type: (Step) -> None
+    job_id = step.config["id"]
+    with writing_jobs(step) as client:
+        has_changed = send_changes(client)
     log("%s is up to date" % job_id)
-    if ("PUT", "/v1/jobs/" + job_id) in sent:
+    if has_changed:
         log("a deployment does not run %s; try it with the command run %s, or check status after its next run" % (job_id, job_id))
 
 

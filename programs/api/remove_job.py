@@ -10,6 +10,7 @@ from typing import List, Optional
 
 from programs.api.aliases import Json
 from programs.api.frameworks.framework_client import FrameworkClient, Unavailable
+from programs.api.frameworks.job_writer import RESTART_METRONOME, JobWriter, writing_jobs
 from programs.api.frameworks.metronome_client import read_job
 from programs.api.frameworks.step import Step, log, read_input
 
@@ -43,22 +44,20 @@ def remove_dependencies(client, job, only=None):
 
 
 def try_to_remove(client, job, dependents):
-    # type: (FrameworkClient, Json, List[str]) -> Optional[str]
+    # type: (JobWriter, Json, List[str]) -> Optional[str]
     """Returns why the job is still there, or None."""
     step, job_id = client.step, job["id"]
     # If runs overlap, there is no moment without one until nothing starts new runs.
     remove_schedules(client, job)
     # In Metronome 0.6.70, a deleted job's dependencies stay active, and can start the most recently updated job.
-    if not remove_dependencies(client, job):
-        # Warn now, because the deletion's response can be lost, or the user may have to delete the job by hand.
-        step.log_once(
-            "warning: the dependencies of %s will outlive it, and can start other jobs; "
-            "after its removal, run npx --no-install mesos-constructs restart metronome" % job_id
-        )
+    client.has_orphan = not remove_dependencies(client, job)
     stops = "true" if step.config["stopCurrentJobRuns"] else "false"
     status, response = client.call("DELETE", "/v1/jobs/%s?stopCurrentJobRuns=%s" % (job_id, stops))
     if status in (200, 404):
         return None
+    if client.has_orphan:
+        client.has_orphan = False
+        step.log_once("warning: if you delete %s yourself, its dependencies can start other jobs; then %s" % (job_id, RESTART_METRONOME))
     reason = client.error_text(status, response)
     if status != 409:
         step.fail("Metronome refused to remove %s: %s" % (job_id, reason))
@@ -71,9 +70,9 @@ def try_to_remove(client, job, dependents):
     return "cannot remove %s, which starts no new runs: %s" % (job_id, reason)
 
 
-def remove_job(step, imported):
-    # type: (Step, List[List[str]]) -> None
-    client, job_id = FrameworkClient(step), step.config["id"]
+def remove_with(client, imported):
+    # type: (JobWriter, List[List[str]]) -> None
+    step, job_id = client.step, client.step.config["id"]
     job = read_job(client, job_id)
     if job is None:
         log("%s is already removed" % job_id)
@@ -92,9 +91,17 @@ def remove_job(step, imported):
             reason = str(error)
         if reason is None:
             break
+        # Active runs can take minutes.
+        client.repair()
         step.wait_or_fail(reason)
         job = read_job(client, job_id)
     log("removed " + job_id)
+
+
+def remove_job(step, imported):
+    # type: (Step, List[List[str]]) -> None
+    with writing_jobs(step) as client:
+        remove_with(client, imported)
 
 
 def main():

@@ -136,7 +136,7 @@ def job_rule(share):
         "id": job_id_rule(share),
         "description": any_text,
         "labels": LABELS,
-        # Instead of a dependent job, Metronome 0.6.70 starts the job that was updated last, which can be outside the share.
+        # With a dependent job, everybody's updates would restart Metronome, which until then can start a job outside the share.
         "dependencies": NO_ITEMS,
         "run": object_with(run, required=["docker", "networks"]),
     }

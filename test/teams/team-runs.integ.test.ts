@@ -71,6 +71,20 @@ test("a refusal makes no call", async () => {
   expect([status, marathon.requests]).toEqual([1, []]);
 });
 
+test("the platform's dependent job still starts after a team has updated a job", async () => {
+  const run = { cpus: 1, mem: 128, disk: 0, cmd: "true && true" };
+  const jobs = [
+    { id: "extract", run },
+    { id: "secret-load", run, dependencies: [{ id: "extract" }] },
+  ];
+  jobs.forEach((job) => metronome.reply("POST", "/v1/jobs", new URLSearchParams(), job));
+  const results = await send(jobRequest(), jobRequest({ cpus: 0.5 }));
+  expect(results.map(({ status }) => status)).toEqual([0, 0]);
+  expect(metronome.writes).toEqual(["POST /v1/jobs", "PUT /v1/jobs/shop.report"]);
+  expect(metronome.actors.startedAfter("extract")).toEqual([jobs[1]]);
+  expect(JSON.stringify(results)).not.toMatch(/secret-load|zk:/);
+});
+
 test("a job is deployed once, and removed", async () => {
   expect(await errorsOf(jobRequest(), jobRequest(), { action: "remove-job", id: "shop.report", seconds: 60 })).toBe("");
   expect(metronome.writes).toEqual(["POST /v1/jobs", "DELETE /v1/jobs/shop.report"]);

@@ -1,7 +1,6 @@
 import { Construct } from "constructs";
 import satisfies from "semver/functions/satisfies";
 import { checkLater } from "../../core/check-later";
-import { COMMAND } from "../../core/command";
 import { warn } from "../../core/warnings";
 import { isUnresolved } from "../../machine/unresolved";
 import { IMesosMasters } from "../../mesos/cluster";
@@ -36,18 +35,6 @@ export function warnAboutSchedule(job: Construct, schedule: JsonObject | undefin
       job,
       "expired-schedule",
       "schedule.cron has no run in the future, which Metronome refuses; remove the schedule, or change its year",
-    );
-  }
-}
-
-/** Metronome's JobSpecDependencyActor takes the update of any job for an update of its own job, because it does not compare their IDs. */
-export function warnAboutDependencies(job: Construct, jobIds: readonly string[]): void {
-  if (jobIds.length > 0) {
-    warn(
-      job,
-      "dependency-starts-wrong-job",
-      "when the dependencies succeed, Metronome 0.6.70 can start the most recently updated job instead of this one; " +
-        `combine the commands in one job, or run \`${COMMAND} restart metronome\` after you change or remove any job`,
     );
   }
 }

@@ -19,7 +19,7 @@ import { deployWithSecrets, warnWithoutSecretStore } from "../../workloads/secre
 import type { IMetronomeService } from "../metronome-service";
 import { JobDependencies } from "./dependents";
 import { CATALOGUE } from "./job-catalogue";
-import { checkGpus, checkTasks, describeTasks, warnAboutDependencies, warnAboutSchedule } from "./job-checks";
+import { checkGpus, checkTasks, describeTasks, warnAboutSchedule } from "./job-checks";
 import { readJob } from "./job-file";
 import { checkJobMaps, resolveJob } from "./job-model";
 import { MetronomeJobOptions } from "./job-options";
@@ -96,8 +96,8 @@ export interface MetronomeDeploymentSettings {
 export interface MetronomeJobProps extends MetronomeJobOptions, MetronomeDeploymentOptions {
   /**
    * Jobs that must succeed before each run of this job. Excludes `schedule`. Since Metronome 0.6.70. To wait for a Terraform
-   * resource, such as a database, use `dependsOn` instead. After a change to any job, the wrong job can start until you restart
-   * Metronome.
+   * resource, such as a database, use `dependsOn` instead. While a job has dependencies, a deployment that updates a different
+   * job restarts Metronome's leader. Active runs continue.
    *
    * @default - none; the job runs by its schedule, or on request
    */
@@ -188,7 +188,6 @@ export class MetronomeJob extends Construct implements IMetronomeJob {
     this.jobId = jobId;
     checkGpus(this, api, props);
     warnAboutSchedule(this, schedule);
-    warnAboutDependencies(this, jobIds);
 
     const seconds = wholeSeconds(path, "timeout", props.timeout) ?? DEFAULT_SECONDS;
     const shown = () => {

@@ -13,7 +13,7 @@ const FIXES: Readonly<Record<string, string | undefined>> = {
   secrets: "use secretEnv",
   fetch: "put the files into the image",
   artifacts: "put the files into the image",
-  dependencies: "combine the commands in one job, because Metronome can start another team's job instead of a dependent one",
+  dependencies: "combine the commands in one job, because a dependent job makes the releases of other jobs restart Metronome",
   user: "set USER in the image",
   readinessChecks: "use healthCheckPath",
   "healthChecks.port": "use portIndex",

@@ -2,6 +2,8 @@ import { createServer, IncomingMessage, Server, ServerResponse } from "http";
 import { AddressInfo } from "net";
 import gte from "semver/functions/gte";
 import { refusal, Reply, schemaErrors } from "../../support/formats/tolerant-json";
+import { dependenciesOf, DependencyActors } from "./dependency-actors";
+import { FakeElection } from "./fake-election";
 import { brokenJobRules, brokenScheduleRules } from "./job-rules";
 import { jobSchema, scheduleSchema } from "./job-schema";
 
@@ -15,8 +17,6 @@ interface StoredJob {
 /** Sees each request first. If it returns true, it has handled the request. Otherwise, the fake responds as usual. */
 export type RequestHook = (method: string, path: string, response: ServerResponse, request: IncomingMessage) => boolean;
 
-const dependenciesOf = (job: Json = {}) => ((job.dependencies ?? []) as Json[]).map(({ id }) => id as string);
-
 /** A fake of Metronome's API for jobs and schedules. It checks every request against the documentation of its version. */
 export class FakeMetronome {
   public readonly jobs = new Map<string, StoredJob>();
@@ -27,6 +27,13 @@ export class FakeMetronome {
   /** How many attempts to delete a job fail because it is still running. Runs overlap, so they end only if nothing starts new ones. */
   public activeRuns = 0;
   public hook?: RequestHook;
+  public actors = new DependencyActors();
+  /** How often the leader has changed. */
+  public elections = 0;
+  public readonly election = new FakeElection(() => {
+    this.elections += 1;
+    this.actors = new DependencyActors([...this.jobs.values()].map(({ definition }) => definition));
+  });
   private readonly server: Server;
 
   public constructor(public readonly version: string) {
@@ -35,11 +42,13 @@ export class FakeMetronome {
 
   /** Starts the server, and returns its URL. */
   public async listen(): Promise<string> {
+    await this.election.listen();
     await new Promise<void>((resolve) => this.server.listen(0, "127.0.0.1", resolve));
     return `http://127.0.0.1:${(this.server.address() as AddressInfo).port}`;
   }
 
   public async close(): Promise<void> {
+    this.election.close();
     this.server.closeAllConnections();
     await new Promise((resolve) => this.server.close(resolve));
   }
@@ -71,6 +80,9 @@ export class FakeMetronome {
     if (typeof body === "string") {
       return [400, { message: "Invalid Json" }];
     }
+    if (method === "GET" && path === "/info") {
+      return [200, { version: this.version, config: { "metronome.zk.url": JSON.stringify(this.election.url) } }];
+    }
     if (method === "POST" && path === "/v0/scheduled-jobs") {
       return this.createScheduledJob(body);
     }
@@ -87,7 +99,11 @@ export class FakeMetronome {
       return [404, { message: `Job '${id}' does not exist` }];
     }
     if (ofSchedules) {
-      return this.changeSchedules(job, method, schedule, body);
+      const reply = this.changeSchedules(job, method, schedule, body);
+      if (reply[0] < 400) {
+        this.actors.updated(job.definition);
+      }
+      return reply;
     }
     switch (method) {
       case "GET":
@@ -109,6 +125,7 @@ export class FakeMetronome {
     const refused = this.refusalOf("job", body);
     if (refused === undefined) {
       this.jobs.set(id, { definition: body, schedules: [] });
+      this.actors.created(body);
     }
     return refused ?? [201, body];
   }
@@ -131,6 +148,7 @@ export class FakeMetronome {
 
   private updateJob(job: StoredJob, body: Json): Reply {
     this.jobs.set(body.id as string, { definition: body, schedules: job.schedules });
+    this.actors.updated(body);
     return [200, body];
   }
 

@@ -1,4 +1,4 @@
-import { MetronomeConstraint, MetronomeJob } from "../../../lib";
+import { MetronomeConstraint, MetronomeJob, Warnings } from "../../../lib";
 import { resolveJob } from "../../../lib/metronome/jobs/job-model";
 import { warnings } from "../../support/cluster";
 import { job } from "./jobs";
@@ -55,11 +55,9 @@ test("only warns after the last year of a schedule, so that its stack can still 
   );
 });
 
-test("warns that Metronome can start a different job instead of a dependent one", () => {
+test("does not warn about dependencies, and still accepts the acknowledgement of that warning", () => {
   const { stack, metronome, job: first } = job(JOB);
-  const found = () => warnings(stack).filter((text) => text.includes("updated job instead of this one"));
-  expect(found()).toEqual([]);
-
   new MetronomeJob(stack, "Second", { metronome, id: "second", cmd: "run-it", dependencies: [first] });
-  expect(found()).toEqual([expect.stringContaining("restart metronome")]);
+  expect(warnings(stack).join()).not.toContain("dependenc");
+  expect(() => Warnings.of(stack).acknowledge("dependency-starts-wrong-job")).not.toThrow();
 });

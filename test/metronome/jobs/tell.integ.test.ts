@@ -298,7 +298,7 @@ describe.each(PYTHONS)("with %s, the removal of a job", (python) => {
     { deletion: "succeeds", activeRuns: 0, isResponseLost: false, status: 0 },
     { deletion: "succeeds without a response", activeRuns: 0, isResponseLost: true, status: 0 },
     { deletion: "is left to the user", activeRuns: 1000, isResponseLost: false, status: 1 },
-  ])("asks for a restart if Metronome keeps its dependencies, and the deletion $deletion", async (story) => {
+  ])("restarts the leader, or asks for that, if Metronome keeps its dependencies, and the deletion $deletion", async (story) => {
     metronome.activeRuns = story.activeRuns;
     metronome.hook = (method, _path, response) => {
       if (method === "PUT") {
@@ -316,7 +316,8 @@ describe.each(PYTHONS)("with %s, the removal of a job", (python) => {
 
     expect(status).toBe(story.status);
     expect(metronome.jobs.has("child")).toBe(story.status !== 0);
-    expect(stdout.match(/the dependencies of child .* mesos-constructs restart metronome/g)).toHaveLength(1);
+    expect(metronome.actors.startedAfter("vegeta", "other")).toHaveLength(story.status);
+    expect(stdout.match(/if you delete child yourself.* restart metronome/g) ?? []).toHaveLength(story.status);
   });
 
   test("ends overlapping runs that its dependencies start", async () => {
