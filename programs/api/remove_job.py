@@ -57,7 +57,9 @@ def try_to_remove(client, job, dependents):
         return None
     if client.has_orphan:
         client.has_orphan = False
-        step.log_once("warning: if you delete %s yourself, its dependencies can start other jobs; then %s" % (job_id, RESTART_METRONOME))
+        step.log_once(
+            "warning: if you delete %s yourself, its dependencies can start other jobs; then %s" % (job_id, RESTART_METRONOME)
+        )
     reason = client.error_text(status, response)
     if status != 409:
         step.fail("Metronome refused to remove %s: %s" % (job_id, reason))
