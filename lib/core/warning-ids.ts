@@ -20,6 +20,7 @@ export const WARNING_IDS = [
   "changed-principal",
   "closed-registry-port",
   "cluster-still-open",
+  "cmd-without-exec",
   "cni-without-dns",
   "damaged-log-pattern",
   "database-on-whole-disk",

@@ -62,7 +62,7 @@ export interface MarathonApplicationProps extends MarathonApplicationOptions, Ma
  *
  * @see https://mesosphere.github.io/marathon/docs/application-basics.html
  * @example
- * new MarathonApplication(stack, "Web", { marathon, id: "/web", cmd: "python3 -m http.server $PORT0" });
+ * new MarathonApplication(stack, "Web", { marathon, id: "/web", cmd: "exec python3 -m http.server $PORT0" });
  */
 export class MarathonApplication extends Construct implements IMarathonApplication {
   /**

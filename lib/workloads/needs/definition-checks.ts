@@ -1,10 +1,11 @@
 import { checkLater } from "../../core/check-later";
 import { checkImageTag, imageTagWarning } from "../../settings/image-tags";
 import { plainSecretWarning } from "../secrets/plain-secrets";
+import { shellSignalWarning } from "./shell-signals";
 import { TaskNeeds } from "./task-needs";
 
-/** Checks the user's images and variables, before the library adds its own variables. */
-export function checkDefinition({ scope, kind, requirements, definition }: TaskNeeds): void {
+/** Checks the user's images, variables, and command, before the library adds its own variables. */
+export function checkDefinition({ scope, kind, requirements, definition, dockerTask }: TaskNeeds): void {
   const { subject, instances } = requirements;
   const property = `image of ${subject}`;
 
@@ -16,6 +17,7 @@ export function checkDefinition({ scope, kind, requirements, definition }: TaskN
   const warnings = [
     ...definition.images.map((image) => imageTagWarning(property, image)),
     plainSecretWarning(subject, definition.variables),
+    dockerTask && shellSignalWarning(subject, definition),
   ];
   checkLater(scope, () => ({ warnings }));
 }

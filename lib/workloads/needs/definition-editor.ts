@@ -64,6 +64,16 @@ export class DefinitionEditor {
     return images.filter((image) => typeof image === "string");
   }
 
+  /** The shell command of an application. */
+  public get cmd(): string | undefined {
+    return this.read(["cmd"]) as string | undefined;
+  }
+
+  public get dockerParameters(): JsonObject[] {
+    const { parameters: place } = this.layout;
+    return ((place && this.read(place)) ?? []) as JsonObject[];
+  }
+
   /** The addresses of the files that Mesos fetches for a task. */
   public get fetchedUris(): string[] {
     const files = (this.read(["fetch"]) ?? this.read(["run", "artifacts"]) ?? []) as JsonObject[];
@@ -79,7 +89,7 @@ export class DefinitionEditor {
     if (place === undefined || this.read(place.slice(0, -1)) === undefined) {
       throw new Error(`the Docker parameter ${key} requires a container of the Docker engine`);
     }
-    const parameters = [...((this.read(place) ?? []) as Json[])];
+    const parameters = [...this.dockerParameters];
     parameters.splice(this.addedParameters++, 0, { key, value });
     this.write(place, parameters);
   }
