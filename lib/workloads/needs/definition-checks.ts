@@ -2,11 +2,12 @@ import { checkLater } from "../../core/check-later";
 import { checkImageTag, imageTagWarning } from "../../settings/image-tags";
 import { plainSecretWarning } from "../secrets/plain-secrets";
 import { refuseEmptyTags } from "./planned-tags";
+import { shellSignalWarning } from "./shell-signals";
 import { TaskNeeds } from "./task-needs";
 
-/** Checks the user's images and variables, before the library adds its own variables. */
+/** Checks the user's images, variables, and command, before the library adds its own variables. */
 export function checkDefinition(needs: TaskNeeds): void {
-  const { scope, kind, requirements, definition } = needs;
+  const { scope, kind, requirements, definition, dockerTask } = needs;
   const { subject, instances } = requirements;
   const property = `image of ${subject}`;
 
@@ -21,6 +22,7 @@ export function checkDefinition(needs: TaskNeeds): void {
   const warnings = [
     ...definition.images.map((image) => imageTagWarning(property, image)),
     plainSecretWarning(subject, definition.variables),
+    dockerTask && shellSignalWarning(subject, definition),
   ];
   checkLater(scope, () => ({ warnings }));
 }
