@@ -24,7 +24,7 @@ export function healthChecks({ hostname, health }: Pick<MachineConfig, "hostname
  * - `change SERVICE SECONDS FILE`: the members of the cluster can change from those in the file to those in the input
  *
  * Otherwise, the commands fail after the seconds (by default 300), and print the last request and its response. During a long wait,
- * they print that twice a minute.
+ * they print that four times a minute.
  *
  * `goes-last SERVICE 0 FILE` does not wait. It prints `yes` if the service leads, and the other members can be updated before its machine.
  * Likewise, `is-stuck mesos-master` prints `yes` if that master cannot write its registry until it restarts.

@@ -13,8 +13,9 @@ import re
 from typing import Any, Dict, List, Optional, Tuple
 
 from programs.api.aliases import Json
-from programs.api.frameworks.step import Step
+from programs.api.frameworks.step import Step, log
 from programs.shared.http_client import Unreachable, basic_authorization, send, trusting
+from programs.shared.reminders import reminding
 
 
 class Unavailable(Exception):
@@ -99,7 +100,8 @@ class FrameworkClient(object):
         data = None if body is None else json.dumps(body).encode("utf-8")
         try:
             context = trusting(certificate) if certificate else None
-            response = send(method, endpoint + path, data, self._headers(data), context=context)
+            with reminding("%s has not answered yet" % endpoint, log):
+                response = send(method, endpoint + path, data, self._headers(data), context=context)
         except (Unreachable, EnvironmentError) as error:
             if isinstance(error, Unreachable) and error.is_about_certificate():
                 step.fail("cannot verify the certificate of %s with %s: %s" % (endpoint, certificate, error.cause))

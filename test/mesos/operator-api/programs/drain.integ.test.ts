@@ -31,11 +31,11 @@ describe.each(PYTHONS)("with %s", (python) => {
     expect([status, ...lines]).toEqual([0, expect.stringMatching(`^draining ${FIRST}: port (?!5051)\\d+ -> 5052$`)]);
   });
 
-  test("says twice a minute that no master answers", async () => {
+  test("says four times a minute that no master answers", async () => {
     const { port } = await start({});
     await master.stop();
     const { status, lines } = await runLocally(drain, port, { python, reminders: true, input: { agents: FIRST, seconds: 100 } });
-    expect([status, lines.filter((line) => /^still waiting: .*refused/i.test(line)).length]).toEqual([1, 3]);
+    expect([status, lines.filter((line) => /^still waiting: .*refused/i.test(line)).length]).toEqual([1, 6]);
   });
 
   test("drains all agents that will get new IDs at the same time", async () => {
