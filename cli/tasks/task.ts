@@ -68,6 +68,13 @@ export function taskName(taskId: string): string {
   return instance + rest.replace("._app", "");
 }
 
+/** Whether the value of `--task` is the task's ID, its name, or the start of its name. */
+export function isChosenTask(taskId: string, chosen = ""): boolean {
+  const name = taskName(taskId);
+  // The name of the tenth attempt starts with that of the first.
+  return taskId === chosen || name === chosen || (name.startsWith(chosen) && !/\.\d+$/.test(chosen));
+}
+
 /** A task of Marathon or Metronome at one moment. */
 export class Task {
   public readonly id: string;

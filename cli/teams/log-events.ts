@@ -10,6 +10,19 @@ export interface LogEvent {
   readonly message: string;
 }
 
+export interface LogStream {
+  readonly logStreamName: string;
+  /** When its container started, in milliseconds. */
+  readonly creationTime: number;
+}
+
+/** Oldest first. A task has a stream even if it prints nothing. */
+export async function logStreams(aws: AwsCli, group: string, streamPrefix: string): Promise<LogStream[]> {
+  const selection = [`--log-group-name=${group}`, `--log-stream-name-prefix=${streamPrefix}`];
+  const answer = await aws.json<{ logStreams: LogStream[] }>(["logs", "describe-log-streams", ...selection]);
+  return answer.logStreams.sort((a, b) => a.creationTime - b.creationTime);
+}
+
 /** The lines since a time in milliseconds, oldest first. The AWS CLI reads all pages. */
 export async function logEvents(aws: AwsCli, group: string, streamPrefix: string, since = 0): Promise<LogEvent[]> {
   const selection = [`--log-group-name=${group}`, `--log-stream-name-prefix=${streamPrefix}`, `--start-time=${since}`];

@@ -17,8 +17,10 @@ for (const clusterName of ["prod", "staging"]) {
 }
 app.synth();
 
-function line(task: string, message: string, secondsAgo = 0) {
-  const logStreamName = `${task}.instance-1f0c9a2e-0000-4000-8000-123456789012._app.1`;
+const taskId = (application: string, instance = "1f0c9a2e", attempt = 1) =>
+  `${application}.instance-${instance}-0000-4000-8000-123456789012._app.${attempt}`;
+
+function line(application: string, message: string, secondsAgo = 0, logStreamName = taskId(application)) {
   return { eventId: message, logStreamName, message, timestamp: Date.now() - secondsAgo * 1000 };
 }
 
@@ -32,12 +34,15 @@ const aws: FakeProgram = ({ args }) => {
   if (args[0] !== "logs") {
     return JSON.stringify({ Account: "123456789012", Parameter: { Value: JSON.stringify({ logGroup }) } });
   }
-  const [group, prefix, since] = args.slice(-3).map((each) => each.split("=")[1]);
+  const [group, prefix, since = 0] = args.flatMap((each) => /^--(?:log-|start-time).*=(.*)/.exec(each)?.[1] ?? []);
   if (group !== "/shop") {
     throw new Error("AccessDenied");
   }
   const found = events.filter((each) => each.logStreamName.startsWith(prefix) && each.timestamp >= Number(since));
-  return JSON.stringify({ events: found });
+  const logStreams = found
+    .filter((each, index) => found.findIndex(({ logStreamName }) => logStreamName === each.logStreamName) === index)
+    .map(({ logStreamName, timestamp }) => ({ logStreamName, creationTime: timestamp }));
+  return JSON.stringify(args[1] === "describe-log-streams" ? { logStreams } : { events: found });
 };
 
 const command = (...args: string[]) => computer.run(["--output", app.outdir, ...args]);
@@ -74,11 +79,41 @@ describe("logs in a team's project", () => {
     expect((await inProd("logs", "/shop/web", "--tail=1", "--follow")).stdout).toBe(printed("new", "late"));
   });
 
+  describe("after a release that crashed", () => {
+    const ofTask = (message: string, secondsAgo: number, instance: string, attempt: number) =>
+      line("shop_web", message, secondsAgo, taskId("shop_web", instance, attempt));
+
+    beforeEach(() => {
+      events.push(
+        ofTask("killed by a drain", 80_000, "dddddddd", 1),
+        ofTask("GET /", 79_000, "dddddddd", 2),
+        ofTask("first crash", 900, "cccccccc", 1),
+        ofTask("last crash", 400, "cccccccc", 9),
+        ofTask("killed by the rollback", 300, "cccccccc", 10),
+        ofTask("GET /cart", 200, "eeeeeeee", 1),
+      );
+    });
+
+    test.each([
+      ["--previous", "cccccccc.9 | last crash\n"],
+      ["--previous --task=dddd", "dddddddd.1 | killed by a drain\n"],
+      ["--previous --task=cccccccc.10", "cccccccc.10 | killed by the rollback\n"],
+      [`--task=${taskId("shop_web", "cccccccc", 1)}`, "cccccccc.1 | first crash\n"],
+    ])("%s prints only that task", async (options, stdout) => {
+      expect(await inProd("logs", "/shop/web", ...options.split(" "))).toMatchObject({ status: 0, stdout });
+    });
+
+    test("--previous names the tasks that started later", async () => {
+      expect((await inProd("logs", "/shop/web", "--previous")).stderr).toMatch(/restarted cccccccc\.9 .* eeeeeeee\.1\b/);
+    });
+  });
+
   test("says what it cannot do", async () => {
     expect(await command("logs", "/shop/web")).toMatchObject(failure("--stack"));
     expect(await inProd("logs", "/shop-x/web")).toMatchObject(failure("does not belong to the team shop"));
     expect(await inProd("logs", "/shop/web", "--raw")).toMatchObject(failure("--raw needs access"));
     expect(await inProd("logs", "/shop/web", "--task=1f0c9a2e.2")).toMatchObject(failure("has no output"));
+    expect(await inProd("logs", "/shop/web", "--previous")).toMatchObject({ ...failure("no restarted task"), stdout: "" });
     logGroup = "";
     expect(await inProd("logs", "/shop/web")).toMatchObject(failure("taskLogs"));
   });

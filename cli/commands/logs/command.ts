@@ -32,10 +32,10 @@ export function logsCommand(): Command {
     .addOption(
       new Option(
         "--previous",
-        "show the task that crashed last, and why it ended; for a service, its journal before its last start",
+        "show the task that crashed last, and why it ended; for a team, the last one that was restarted; for a service, its journal before its last start",
       ).conflicts("follow"),
     )
-    .option("--task <name>", "only this task, as the prefix of its lines names it")
+    .option("--task <name>", "only this task, by its ID in Mesos or by the prefix of its lines")
     .addOption(
       new Option(
         "--raw",

@@ -2,7 +2,7 @@ import { Failure } from "../../failure";
 import { mapConcurrently } from "../../subprocess/subprocess";
 import { Mesos } from "../../tasks/mesos";
 import { ErrorLog, pause, TaskList } from "../../tasks/polling";
-import { isApplication, Task, taskPattern } from "../../tasks/task";
+import { isApplication, isChosenTask, Task, taskPattern } from "../../tasks/task";
 import { TaskOutput } from "../../tasks/task-output";
 import { shortList } from "../../terminal/formats";
 import { printError, Stream } from "../../terminal/output";
@@ -17,7 +17,7 @@ export interface TaskLogOptions {
   readonly tail: number;
   readonly previous?: boolean;
   readonly raw?: boolean;
-  /** The start of a task's name. */
+  /** A task's ID, or the start of its name. */
   readonly task?: string;
 }
 
@@ -30,11 +30,6 @@ function unknown(id: string): Failure {
       );
 }
 
-function isChosen({ name }: Task, { task = "" }: TaskLogOptions): boolean {
-  // The name of the tenth attempt starts with that of the first.
-  return name === task || (name.startsWith(task) && !/\.\d+$/.test(task));
-}
-
 /** Prints the last lines of the running tasks, or else of the task that ended last. */
 export async function printLogs(mesos: Mesos, id: string, options: TaskLogOptions): Promise<void> {
   const all = await mesos.tasks(taskPattern(id));
@@ -42,7 +37,7 @@ export async function printLogs(mesos: Mesos, id: string, options: TaskLogOption
     throw unknown(id);
   }
   const namesOf = (tasks: readonly Task[]) => shortList(tasks.map(({ name }) => name).reverse());
-  const tasks = all.filter((task) => isChosen(task, options));
+  const tasks = all.filter((task) => isChosenTask(task.id, options.task));
   if (tasks.length === 0) {
     throw new Failure(`${id} has no task ${options.task}`, `use one of ${namesOf(all)}`);
   }
@@ -126,7 +121,7 @@ async function printTasks(mesos: Mesos, tasks: readonly Task[], { tail, raw }: T
 /** Prints the last lines of the running tasks, and then every new line of them and of later tasks. */
 export async function followLogs(mesos: Mesos, id: string, options: TaskLogOptions): Promise<never> {
   const list = new TaskList(mesos, taskPattern(id));
-  const current = async () => (await list.current()).filter((task) => isChosen(task, options));
+  const current = async () => (await list.current()).filter((task) => isChosenTask(task.id, options.task));
   const outputOf = (task: Task, tail?: number) =>
     new TaskOutput(mesos, task, () => labeledSink(task.name), { tail, hidesExecutor: true });
   const errors = new ErrorLog();

@@ -1,10 +1,11 @@
 import { setTimeout } from "node:timers/promises";
 import { Failure } from "../../failure";
-import { isApplication, taskName, taskPattern } from "../../tasks/task";
-import { ASK_FOR_LOGS, LogEvent, logEvents } from "../../teams/log-events";
+import { isApplication, isChosenTask, taskName, taskPattern } from "../../tasks/task";
+import { ASK_FOR_LOGS, LogEvent, logEvents, logStreams } from "../../teams/log-events";
 import { Team } from "../../teams/team";
 import { printable } from "../../terminal/escape";
-import { print } from "../../terminal/output";
+import { print, printError } from "../../terminal/output";
+import { restartedTask } from "./restarted-task";
 import { ServiceLogOptions } from "./service-logs";
 import { TaskLogOptions } from "./task-logs";
 
@@ -20,7 +21,7 @@ const PAUSE = 3000;
 
 type Reader = (since: number) => Promise<LogEvent[]>;
 
-/** Prints the output of a team's application or job from CloudWatch Logs, which always includes what `--previous` asks for. */
+/** Prints the output of a team's application or job from CloudWatch Logs. */
 export async function printTeamLogs(team: Team, id: string, options: TaskLogOptions & ServiceLogOptions): Promise<void> {
   const unavailable = (["raw", "machine"] as const).find((option) => options[option] !== undefined);
   if (unavailable !== undefined) {
@@ -30,7 +31,13 @@ export async function printTeamLogs(team: Team, id: string, options: TaskLogOpti
     );
   }
 
-  const read = await readerOf(team, id, options.task);
+  const group = await team.logGroup();
+  if (group === undefined) {
+    throw new Failure(`the cluster ${team.names.clusterName} sends no output to CloudWatch Logs`, ASK_FOR_LOGS);
+  }
+
+  const task = options.previous ? await previousTask(team, group, id, options.task) : options.task;
+  const read = readerOf(team, group, id, task);
   const start = Date.now();
   const events = await atLeast(options.tail, read, start);
   printEvents(events.slice(Math.max(0, events.length - options.tail)));
@@ -38,21 +45,35 @@ export async function printTeamLogs(team: Team, id: string, options: TaskLogOpti
   if (options.follow) {
     await follow(read, start, events);
   } else if (events.length === 0 && options.tail > 0) {
-    throw new Failure(`CloudWatch Logs has no output of ${options.task ?? id}`, "check the name, or wait with --follow");
+    const fix = task === options.task ? "check the name, or wait with --follow" : "ask the platform why that task ended";
+    throw new Failure(`CloudWatch Logs has no output of ${task ?? id}`, fix);
   }
 }
 
-async function readerOf(team: Team, id: string, task?: string): Promise<Reader> {
-  const group = await team.logGroup();
-  if (group === undefined) {
-    throw new Failure(`the cluster ${team.names.clusterName} sends no output to CloudWatch Logs`, ASK_FOR_LOGS);
+function streamPrefix(id: string): string {
+  return isApplication(id) ? `${id.slice(1).replaceAll("/", "_")}.` : `${id.replaceAll(".", "_")}_`;
+}
+
+/** The value of `--task` that shows what `--previous` asks for. */
+async function previousTask({ aws }: Team, group: string, id: string, chosen?: string): Promise<string | undefined> {
+  if (!isApplication(id)) {
+    printError(`CloudWatch Logs does not know which run of ${id} has failed, so --previous has no effect`);
+    return chosen;
   }
 
-  const prefix = isApplication(id) ? `${id.slice(1).replaceAll("/", "_")}.` : `${id.replaceAll(".", "_")}_`;
   const pattern = new RegExp(taskPattern(id));
-  const isWanted = ({ logStreamName }: LogEvent) =>
-    pattern.test(logStreamName) && (task === undefined || taskName(logStreamName) === task);
-  return async (since) => (await logEvents(team.aws, group, prefix, since)).filter(isWanted);
+  const streams = (await logStreams(aws, group, streamPrefix(id))).filter(
+    ({ logStreamName }) => pattern.test(logStreamName) && isChosenTask(logStreamName, chosen),
+  );
+  return streams.length === 0 || (chosen !== undefined && streams.length === 1) ? chosen : restartedTask(id, streams);
+}
+
+function readerOf({ aws }: Team, group: string, id: string, task?: string): Reader {
+  const pattern = new RegExp(taskPattern(id));
+  // The other tasks can have millions of lines.
+  const prefix = task !== undefined && pattern.test(task) ? task : streamPrefix(id);
+  const isWanted = ({ logStreamName }: LogEvent) => pattern.test(logStreamName) && isChosenTask(logStreamName, task);
+  return async (since) => (await logEvents(aws, group, prefix, since)).filter(isWanted);
 }
 
 async function atLeast(count: number, read: Reader, now: number): Promise<LogEvent[]> {

@@ -5,7 +5,7 @@ import { findMachine } from "../../tasks/machines";
 import { Mesos } from "../../tasks/mesos";
 import { Relays } from "../../tasks/relays";
 import { pythonWords } from "../../tasks/session";
-import { Task, taskPattern } from "../../tasks/task";
+import { isChosenTask, Task, taskPattern } from "../../tasks/task";
 import { shortList } from "../../terminal/formats";
 import { printError } from "../../terminal/output";
 
@@ -14,7 +14,7 @@ const BEST_SHELL = "[ -x /bin/bash ] && exec /bin/bash; exec /bin/sh";
 /**
  * The machine of a running task, and the command with which root gets a shell in the task.
  *
- * @param chosen the start of the task's name in `logs`
+ * @param chosen the task's ID, or the start of its name in `logs`
  */
 export async function taskShell(
   cluster: Cluster,
@@ -24,7 +24,7 @@ export async function taskShell(
   const { task, agent, user } = await Relays.during(async (relays) => {
     const mesos = new Mesos(cluster, relays);
     const running = (await mesos.tasks(taskPattern(id))).filter(({ state }) => state === "TASK_RUNNING");
-    const task = running.find(({ name }) => name.startsWith(chosen));
+    const task = running.find((each) => isChosenTask(each.id, chosen));
     if (task === undefined) {
       throw running.length === 0
         ? new Failure(`${id} has no running task`, `see why with ${cluster.command(`logs ${id}`)}`)

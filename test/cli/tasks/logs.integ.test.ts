@@ -68,6 +68,15 @@ test("skips the hole that limits a file, also for an application that is named l
   expect((await tasks.run("logs", "/instance-manager")).stderr).toContain("2 frameworks run tasks with this ID");
 });
 
+test("takes the ID of a task, as a failed release prints it", async () => {
+  const crashed = tasks.services.addTask("/web").write("last words\n").update("TASK_FAILED");
+  tasks.services.addTask("/web").write("GET /\n");
+  expect(await tasks.run("logs", "/web", "--task", crashed.id)).toMatchObject({
+    status: 0,
+    stdout: `${crashed.name} | last words\n`,
+  });
+});
+
 test("shows the crash before a later deployment, and the last run of a job", async () => {
   const { services } = tasks;
   const fields = { message: "Memory limit\nexceeded", reason: "REASON_CONTAINER_LIMITATION_MEMORY" };
