@@ -1,14 +1,14 @@
 import { createHash } from "node:crypto";
 import { gzipSync } from "node:zlib";
 import { Construct } from "constructs";
-import { pythonProgram } from "../bundler/program";
-import { MAX_REQUEST_CHARACTERS, MAX_REQUEST_SECONDS, REQUEST_PARAMETER } from "../contracts/teams/request";
+import { program, pythonProgram } from "../bundler/program";
+import { MAX_REQUEST_CHARACTERS, MAX_REQUEST_SECONDS, REQUEST_PARAMETER, STEP_PARAMETER } from "../contracts/teams/request";
 import { TeamShare } from "../contracts/teams/share";
 import { SsmDocument } from "../core/aws";
 import { checkLater } from "../core/check-later";
 import { TerraformResource } from "../core/terraform";
 import { TOKEN } from "../core/tokens";
-import { asciiJson } from "../machine/files/formats";
+import { asciiJson, shellQuote } from "../machine/files/formats";
 import { HOUR } from "../remote/systems-manager-command";
 import { terraformAddress } from "../terraform/dependencies";
 import { lazyTemplate, referencesInJson, renderTemplate } from "../terraform/template";
@@ -31,17 +31,17 @@ export interface TeamDocumentProps {
 
 /** Creates the only document that a team may send. */
 export function createTeamDocument(scope: Construct, { name, python, tags, share }: TeamDocumentProps): SsmDocument {
-  const program = packedProgram();
+  const packed = packedProgram();
   // Systems Manager would read Docker's template for log streams as a parameter.
   const shareText = () => asciiJson(share()).replaceAll("{{", String.raw`\u007b\u007b`);
-  const content = () => documentContent(python, program, shareText());
+  const content = () => documentContent(name, python, packed, shareText());
   const template = (text: () => string) => lazyTemplate(() => renderTemplate(referencesInJson(text())));
 
   // SendCommand accepts every version of a document, so an update would leave the team its former share.
   const version = new TerraformResource(scope, "team-share", { terraformResourceType: "terraform_data" });
   version.addOverride("triggers_replace", {
     program: createHash("sha256")
-      .update(documentContent(python, program, ""))
+      .update(documentContent(name, python, packed, ""))
       .digest("hex"),
     share: template(shareText),
   });
@@ -68,20 +68,29 @@ function packedProgram(): string {
   return packed.toString("base64");
 }
 
-function documentContent(python: string, program: string, share: string): string {
+function documentContent(name: string, python: string, packed: string, share: string): string {
   const runCommand = [
-    "work=$(mktemp -d) || exit 1",
-    `trap 'rm -rf "$work"' EXIT`,
-    `echo ${program} | base64 -d | gunzip > "$work/program" || exit 1`,
-    `${python} "$work/program" > "$work/out" 2> "$work/errors" <<'INPUT'`,
+    ...program("terraform/machine-commands.sh")
+      .split("\n")
+      .filter((line) => !/^(#|$)/.test(line)),
+    `set -- {{ ${STEP_PARAMETER} }}`,
+    // With the document's name in each path, a team reaches only its own places and output.
+    `own=${shellQuote(name)}.$2 place= numbered=`,
+    "case $1 in",
+    '  read) eval "$(reading_lines "/run/$own/out" "$3")"; exit ;;',
+    '  run) work=/run/$own place=$PLACES/$own numbered=yes; mkdir -m 700 "$work" || exit 1; eval "$(keeping_place "$place")" ;;',
+    "  *) work=$(mktemp -d) || exit 1 ;;",
+    "esac",
+    `trap 'rm -rf "$work" $place' EXIT`,
+    `echo ${packed} | base64 -d | gunzip > "$work/program" || exit 1`,
+    `${python} "$work/program" > "$work/out" 2> "$work/errors" 8<&- <<'INPUT'`,
     `{"share": ${share},`,
     `"request": "{{ ${REQUEST_PARAMETER} }}"}`,
     "INPUT",
     "status=$?",
-    // GetCommandInvocation returns only the start of each output, but the result is at the end.
-    'tail -c 23900 "$work/out"',
-    'tail -c 7900 "$work/errors" >&2',
-    '[ "$status" = 0 ]',
+    `eval "$(printing_result '"$work/out"' '"$work/errors"' "$numbered")"`,
+    '[ "$status" = 0 ] || exit 1',
+    '[ "$1" != reserve ] || eval "$(taking_place "$PLACES/$own")"',
   ];
   return JSON.stringify({
     schemaVersion: "2.2",
@@ -93,6 +102,12 @@ function documentContent(python: string, program: string, share: string): string
         // No character can end the string or its line.
         allowedPattern: "^[A-Za-z0-9+/=]+$",
         maxChars: MAX_REQUEST_CHARACTERS,
+      },
+      [STEP_PARAMETER]: {
+        type: "String",
+        description: "Names a request, so that its team can read the progress.",
+        default: "none",
+        allowedPattern: "^(none|(reserve|run) [0-9a-f]{16}|read [0-9a-f]{16} (0|[1-9][0-9]{0,8}))$",
       },
     },
     mainSteps: [

@@ -6,10 +6,10 @@ fail() {
   [ -z "$IF_FAILED" ] || echo "mesos-constructs: $IF_FAILED" >&2
   exit 1
 }
-# remind TEXT: says what a waiting step waits for, if it has been silent for 45 seconds
+# remind TEXT [SECONDS]: says what a waiting step waits for, if it has been silent for that long
 remind() {
   clock=$(date +%s)
-  [ $((clock - ${last_line:=$clock})) -ge 45 ] || return 0
+  [ $((clock - ${last_line:=$clock})) -ge "${2:-45}" ] || return 0
   echo "mesos-constructs: $1" >&2
   last_line=$clock
 }

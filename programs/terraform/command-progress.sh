@@ -1,18 +1,22 @@
-# Prints the output of a script while Systems Manager still runs it. Requires the functions send and invocation, and the variables work and script_files.
+# Prints the output of a script while Systems Manager still runs it. Requires command-pace.sh, and the functions invocation and
+# send_reader. The latter gets the number of lines to skip, and prints the ID of a command that runs `reading_lines`.
 #
 # GetCommandInvocation returns no output before a command ends, so a second, short command reads the script's output file. Its lines have
 # their numbers in front, which lets a later answer skip those that were printed.
 
 shown=0
-reader=
-reader_polls=0
 # Steps that have started together must not ask together.
-progress_due=$((20 + $$ % 15))
+progress_due=$((6 + $$ % 5))
 unanswered=0
+# Longer than the pause between two reminders of programs/shared/reminders.py, so that each answer has a new line. With the time of the
+# requests, that line appears within 30 seconds.
+READING_SECONDS=18
+has_answer=
 
 # remind_in_step TEXT: for the times in which the script's own lines do not arrive. Commands have their own reminders.
 remind_in_step() {
-  [ -z "${SHOWS_PROGRESS:-}" ] || remind "$1"
+  [ -n "${SHOWS_PROGRESS:-}" ] || return 0
+  if [ -n "$has_answer" ] || is_crowded; then remind "$1"; else remind "$1" 24; fi
 }
 
 # Prints the lines of its input that are new.
@@ -26,43 +30,37 @@ print_new_lines() {
   done
 }
 
-# show_progress SECONDS: succeeds if it has made a request. It makes at most one, and ignores its failure.
-show_progress() {
-  if [ -n "$reader" ]; then
-    read_progress "$1"
-  elif [ "$1" -ge "$progress_due" ]; then
-    ask_for_progress "$1"
-  else
-    return 1
-  fi
-  return 0
-}
-
 # once COMMAND...: runs a command without the AWS CLI's own retries
 once() (
   export AWS_MAX_ATTEMPTS=1
   "$@"
 )
 
-ask_for_progress() {
-  # The last line can be incomplete. The line 0 shows that the command has ended, even if there is nothing new.
-  reading="echo 0:; { cat $script_files.*.out; echo; } | grep -an ^ | tail -n +$((shown + 1)) | head -c 23000 | sed '\$d'"
-  reader=$(once send "$reading" 30 2> /dev/null) || reader=
-  reader_polls=0
-  # Without an answer, the pause doubles up to 16 minutes, because the cause can be throttling or a busy agent.
-  [ "$unanswered" -ge 5 ] || unanswered=$((unanswered + 1))
-  progress_due=$(($1 + (30 << unanswered)))
+# show_progress SECONDS: prints the new lines, if they are due after this time of the command. It ignores failures.
+show_progress() {
+  # In a large batch, these requests take the place of those for the status, which delays the end.
+  if [ "$1" -lt "$progress_due" ] || { [ "$1" -lt 120 ] && is_crowded; }; then return; fi
+  has_answer=
+  if reader=$(once send_reader "$shown" 2> /dev/null) && read_progress; then
+    has_answer=yes
+    unanswered=0
+  elif [ "$unanswered" -lt 5 ]; then
+    # The pause doubles up to ten minutes, because the cause can be throttling or a busy agent.
+    unanswered=$((unanswered + 1))
+  fi
+  progress_due=$(($1 + (READING_SECONDS << unanswered)))
+  ! is_crowded || pause_between_requests 2
 }
 
 read_progress() {
-  reader_polls=$((reader_polls + 1))
-  if once invocation StandardOutputContent "$reader" > "$work/progress" 2> /dev/null &&
-    grep -q '^0:' "$work/progress"; then
-    print_new_lines < "$work/progress"
-    [ "$shown" = "$before" ] || last_line=$(date +%s)
-    reader=
-    unanswered=0
-    progress_due=$(($1 + ($1 < 120 ? 20 : 30)))
-  fi
-  [ "$reader_polls" -lt 3 ] || reader=
+  for _ in 1 2 3; do
+    pause_between_requests 2
+    if once invocation StandardOutputContent "$reader" > "$work/progress" 2> /dev/null && grep -q '^0:' "$work/progress"; then
+      print_new_lines < "$work/progress"
+      [ "$shown" = "$before" ] || last_line=$(date +%s)
+      return 0
+    fi
+    remind_in_step "still waiting for the output of the command $id on $INSTANCE"
+  done
+  return 1
 }

@@ -1,4 +1,4 @@
-# Runs a script on a machine with Systems Manager. Requires aws-cli.sh, choose-instance.sh, command-pace.sh, command-progress.sh, and the variables
+# Runs a script on a machine with Systems Manager. Requires the files that lib/contracts/programs/run-command.ts lists, and the variables
 # INSTANCE, SECONDS_TO_RUN, and SCRIPT, which has the compressed script in base64. If SCRIPT is empty, it is in SCRIPT_PART_0, SCRIPT_PART_1, and so on.
 # INSTANCE can list several candidates, separated by spaces. If ACCEPTED_FILE is set, that file exists as soon as the machine's agent has the command.
 # If SHOWS_PROGRESS is set, the script's output appears while it runs.
@@ -41,22 +41,8 @@ send() {
   aws_cli ssm send-command --region "$REGION" --instance-ids "$INSTANCE" --document-name AWS-RunShellScript \
     --parameters "{\"commands\":[\"$1\"],\"executionTimeout\":[\"$2\"]}" --query Command.CommandId --output text
 }
-# invocation QUERY [COMMAND_ID]
-invocation() {
-  aws_cli ssm get-command-invocation --region "$REGION" --instance-id "$INSTANCE" --command-id "${2:-$id}" --query "$1" --output text
-}
-# Each start of the AWS CLI takes about a second, so one request gets the status and both outputs.
-SEPARATOR=mesos-constructs-standard-error
-# shellcheck disable=SC2016 # the backticks are those of JMESPath
-RESULT='join(`"\n"`, [Status, StandardOutputContent || `""`, `"'$SEPARATOR'"`, StandardErrorContent || `""`])'
-save_invocation() {
-  invocation "$1" > "$work/result"
-}
-# Writes the result of the current command to a file, and sets status. In some locales, the AWS CLI fails to print the output.
-read_result() {
-  has_output=yes
-  patiently save_invocation "$RESULT" || { has_output= && save_invocation Status 2> /dev/null; } || return 1
-  status=$(head -n 1 "$work/result")
+send_reader() {
+  send "$(reading_lines "$script_files.*.out" "$1")" 30
 }
 SLEEPING_AGENT="After you repair its role or its route, reboot it, because the SSM agent waits up to an hour before it tries again"
 # run SHELL_COMMAND SECONDS: waits for the end of a command, and sets id and status
@@ -72,7 +58,7 @@ run() {
   ! is_crowded || pause_between_requests 2
   while :; do
     assume_role
-    read_result || fail "Systems Manager did not return the status of the command $id on $INSTANCE"
+    read_result patiently || fail "Systems Manager did not return the status of the command $id on $INSTANCE"
     waited=$(($(date +%s) - sent))
     case $status in
       Pending | Delayed) ;;
@@ -87,22 +73,12 @@ run() {
     [ "$waited" -lt $(($2 + 120)) ] || fail "$INSTANCE has not finished the command $id after $2 seconds: $status"
     remind_in_step "still waiting for the command $id on $INSTANCE: $status"
     pause_between_requests $((waited < 30 ? 2 : 5))
-    # A request for progress takes the place of one for the status, so the rate stays the same. In a large batch, that delays the end.
-    if [ -n "$follows" ] && [ -n "$started" ] && { [ "$waited" -ge 120 ] || ! is_crowded; } && show_progress "$waited"; then
-      pause_between_requests 5
-    fi
+    [ -z "$follows" ] || [ -z "$started" ] || show_progress $(($(date +%s) - sent))
   done
   : > "$work/running"
 }
 # Whether the current command has the script, and its output appears while it runs.
 follows=
-# Prints the output of the last command. The result of the step does not depend on it.
-show_output() {
-  [ -n "$has_output" ] || echo "mesos-constructs: Systems Manager did not return the output of the command $id on $INSTANCE" >&2
-  LC_ALL=C sed "1d; /^$SEPARATOR\$/,\$d" "$work/result" > "$work/output"
-  if [ -n "$follows" ]; then print_new_lines < "$work/output"; else cat "$work/output"; fi
-  LC_ALL=C sed "1,/^$SEPARATOR\$/d" "$work/result" >&2
-}
 
 # Systems Manager would still run an abandoned command an hour later.
 abandon() {
@@ -143,21 +119,21 @@ while [ $# -gt 1 ]; do
   # A repeated command writes the same file again. Parts of steps that could not clean up are deleted after a day.
   run "find /run/ -maxdepth 1 -name 'mesos-constructs-parts.*' -mmin +1440 -exec rm -rf {} +; umask 077 && mkdir -p $parts && echo $(cat "$1") > $parts/${1##*/}" 600
   if [ "$status" != Success ]; then
-    show_output
+    show_output ""
     fail "the command $id, which sends a part of the script to $INSTANCE, ended with $status"
   fi
   earlier="cat $parts/*; "
   shift
 done
 write="f=\$(mktemp $script_files.XXXXXX) && (umask 077 && : > \$f.out && : > \$f.log) && { ${earlier}echo $(cat "$1"); } | base64 -d | gunzip > \$f"
-keep=${place:+"if [ -e $place ]; then exec 8< $place; flock 8; fi; "}
+keep=${place:+$(keeping_place "$place")}
 follows=${SHOWS_PROGRESS:-}
-if [ -n "$follows" ]; then list="grep -an ^"; else list="cat"; fi
-# GetCommandInvocation returns only the first 24,000 characters of stdout and 8,000 of stderr, but the result is at the end. The script times
-# out before Systems Manager kills it, so that its output still appears.
-run "${keep}trap 'rm -rf $parts $place \${f:+\$f \$f.out \$f.log}' EXIT; trap 'exit 1' TERM; f=; $write || exit; timeout $((SECONDS_TO_RUN - 60)) sh \$f > \$f.out 2> \$f.log 8<&-; s=\$?; $list \$f.out | tail -c 23900; tail -c 7900 \$f.log >&2; exit \$s" "$SECONDS_TO_RUN"
+# shellcheck disable=SC2016 # the machine expands these
+report=$(printing_result '$f.out' '$f.log' "$follows")
+# The script times out before Systems Manager kills it, so that its output still appears.
+run "${keep}trap 'rm -rf $parts $place \${f:+\$f \$f.out \$f.log}' EXIT; trap 'exit 1' TERM; f=; $write || exit; timeout $((SECONDS_TO_RUN - 60)) sh \$f > \$f.out 2> \$f.log 8<&-; s=\$?; $report; exit \$s" "$SECONDS_TO_RUN"
 case $status in Success | Failed) rm -f "$work/uploaded" ;; esac
-show_output
+show_output "$follows"
 # A failed script has already printed this advice.
 [ "$status" != Failed ] || IF_FAILED=
 [ "$status" = Success ] || fail "the command $id on $INSTANCE ended with $status"

@@ -1,4 +1,4 @@
-import { program } from "../../lib/bundler/program";
+import { TEAM_REQUEST } from "../../lib/contracts/teams/call";
 import { Synthesized } from "../support/cluster";
 import { read } from "../support/manual";
 import { clusterForTeams, SHOP } from "../support/stacks/team-machine";
@@ -42,7 +42,7 @@ test("a team's policy allows each of its calls, and no shell", async () => {
   ];
   expect(await wrongDecisions([POLICY], { allowed, denied })).toEqual([]);
 
-  const calls = [...program("terraform/team-request.sh").matchAll(/\b(ssm|ec2) ([a-z]+(?:-[a-z]+)+)/g)];
+  const calls = [...TEAM_REQUEST.matchAll(/\b(ssm|ec2) ([a-z]+(?:-[a-z]+)+)/g)];
   const actions = calls.map(([, service, name]) => `${service}:${name.replaceAll("-", "")}`);
   expect(actions).toContain("ssm:sendcommand");
   expect(allowed.map(([action]) => action.toLowerCase())).toEqual(expect.arrayContaining(actions));

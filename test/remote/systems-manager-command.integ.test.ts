@@ -35,7 +35,7 @@ describe("a command of Systems Manager", () => {
 case "$*" in *"--query Status"*) [ "$(date +%s)" -ge 200 ] && echo Success || echo Pending ;; esac`;
     const reminders = (variables: object) => run(slow, "", variables).stderr.match(/still waiting .*/g) ?? [];
     expect(reminders({ SHOWS_PROGRESS: "yes" })).toEqual(
-      Array(4).fill("still waiting for the command command-1 on i-1: Pending"),
+      Array(7).fill("still waiting for the command command-1 on i-1: Pending"),
     );
     expect(reminders({})).toEqual([]);
   });
@@ -253,15 +253,18 @@ exec sh "$TMPDIR/real" "$@"`;
     const requests = log.filter((line) => !line.startsWith("at ")).map((line) => line.split(" "));
     return { status, stdout, stderr, requests };
   };
-  /** A reminder follows 45 seconds of silence. Their number varies, because the times of the requests depend on the process ID. */
+  /** Their number varies, because the times of the requests depend on the process ID. */
   const reminders = (min: number, max: number) =>
-    expect.stringMatching(`^(mesos-constructs: still waiting for the command step on i-1: InProgress\n){${min},${max}}$`);
+    expect.stringMatching(`^(mesos-constructs: still waiting for the (output of the )?command step on i-1.*\n){${min},${max}}$`);
 
-  test("appears while it runs, with each line once, and takes no more requests", () => {
+  test("appears while it runs, with each line once, and takes less than a request in three seconds", () => {
     const { requests, ...result } = following(90);
     expect(result).toEqual({ status: 0, stdout: "first\n\n12: second\nended\nthird\n", stderr: reminders(0, 1) });
-    const times = requests.map(([time]) => Number(time)).filter((time) => time > 35 && time < 90);
-    expect(times.filter((time, index) => time - times[index - 1] < 5)).toEqual([]);
+    expect(requests.filter(([time]) => Number(time) >= 30 && Number(time) < 90).length).toBeLessThanOrEqual(20);
+
+    const sent = requests.filter(([, call]) => call === "send-command").map(([time]) => Number(time));
+    const pauses = [...sent.slice(1), 90].map((time, index) => time - sent[index]);
+    expect([pauses[0] <= 12, Math.max(...pauses) <= 23]).toEqual([true, true]);
   });
 
   test.each([
@@ -269,9 +272,9 @@ exec sh "$TMPDIR/real" "$@"`;
     ["never runs", '[ "$2" != send-command ] || echo reader; exit'],
   ])("appears at the end if the command that reads it %s", (_, onReader) => {
     const { requests, ...result } = following(190, onReader);
-    expect(result).toEqual({ status: 0, stdout: "ended\nfirst\n\n12: second\nthird\n", stderr: reminders(3, 4) });
-    // The step itself, and readers after about half a minute and a minute and a half. The next pause has two minutes.
-    expect(requests.filter(([, call]) => call === "send-command")).toHaveLength(3);
+    expect(result).toEqual({ status: 0, stdout: "ended\nfirst\n\n12: second\nthird\n", stderr: reminders(6, 8) });
+    // The step itself, and readers after about 10, 45, and 120 seconds. The next pause has more than two minutes.
+    expect(requests.filter(([, call]) => call === "send-command")).toHaveLength(4);
   });
 });
 

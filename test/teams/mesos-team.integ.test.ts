@@ -3,7 +3,7 @@ import { MachineAccess, MesosCluster, MesosTeam, MesosTeamProps, SynthesizedClus
 import { newCluster, warningIds } from "../cluster/clusters";
 import { newStack, Synthesized } from "../support/cluster";
 import { clusterForRoles } from "../support/stacks/task-roles";
-import { applicationRequest, clusterForTeams, documentOf, encoded, SHOP } from "../support/stacks/team-machine";
+import { applicationRequest, clusterForTeams, documentOf, encoded, filledScript, SHOP } from "../support/stacks/team-machine";
 
 describe("a team", () => {
   const { stack, addTeam } = clusterForTeams();
@@ -18,17 +18,27 @@ describe("a team", () => {
     expect(warningIds(stack)).toEqual([]);
   });
 
-  test("has a document that takes only base64, in one place", () => {
-    expect([Object.keys(parameters), script.match(/\{\{.{0,11}/g)]).toEqual([["request"], ["{{ request }}"]]);
+  test("has a document that takes its request only as base64, in one place", () => {
+    expect([Object.keys(parameters), script.match(/\{\{.{0,11}/g)]).toEqual([
+      ["request", "step"],
+      ["{{ step }}", "{{ request }}"],
+    ]);
     const values = [encoded({}), 'a"', "a\nINPUT", "a\\", "$(a)", "{{ssm:a}}", ""];
     expect(values.filter((value) => new RegExp(parameters.request.allowedPattern).test(value))).toEqual([values[0]]);
+  });
+
+  test("has a document whose step cannot name a path or a command", () => {
+    const key = "0123456789abcdef";
+    const accepted = [parameters.step.default, `reserve ${key}`, `run ${key}`, `read ${key} 0`, `read ${key} 120`];
+    const refused = ["", "run", "run *", `run ../${key}`, `run ${key}; id`, `none\nid`, `read ${key}`, `read ${key} 08`];
+    expect([...accepted, ...refused].filter((value) => new RegExp(parameters.step.allowedPattern).test(value))).toEqual(accepted);
   });
 
   test.each([
     [{ action: "remove-application", id: "/shop/api", seconds: 1, retain: true }, 0, "keeping /shop/api"],
     [applicationRequest({}, { action: "shell" }), 1, "refused for the team shop"],
   ])("has a script that reports the program's result (%#)", (request, expected, text) => {
-    const input = script.replace("{{ request }}", encoded(request));
+    const input = filledScript(script, "/nonexistent", encoded(request));
     const { status, stdout, stderr } = spawnSync("sh", { input, encoding: "utf8" });
     expect([status, expected === 0 ? stdout : stderr]).toEqual([expected, expect.stringContaining(text)]);
   });

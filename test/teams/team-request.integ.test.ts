@@ -10,7 +10,7 @@ function send(fault: string, framework = "marathon") {
   const aws = `case "$*" in
     ${fault} ;;
     *get-parameter*) echo '{"format":1,"marathon":"eni-1 eni-2","metronome":""}' ;;
-    *describe-network*) echo "i-\${4#eni-}" ;;
+    *describe-network*) echo "i-\${6#eni-}" ;;
     *send-command*probe*) echo probe ;;
     *send-command*) echo release ;;
     *"--query Status"*) echo Success ;;
@@ -19,7 +19,7 @@ function send(fault: string, framework = "marathon") {
   const date = 'echo 1234567890123 >> "$dir/clock"; wc -c < "$dir/clock"';
   const result = runWithFakes(`${VARIABLES} FRAMEWORK=${framework}\n${TEAM_REQUEST}`, {
     commands: { aws, date, sleep: "" },
-    real: ["cat", "grep", "head", "mktemp", "rm", "sed", "wc"],
+    real: ["cat", "grep", "head", "mktemp", "od", "rm", "sed", "tail", "tr", "wc"],
   });
   const receivers = result.calls.flatMap((call) => /send-command --instance-ids (\S+) .*release/.exec(call)?.[1] ?? []);
   return { ...result, receivers };
@@ -39,6 +39,16 @@ describe("a team's request", () => {
   test("waits while all machines are busy", () => {
     const fault = '*"--query Status"*) if [ "$(date)" -lt 300 ]; then echo InProgress; else echo Success; fi';
     expect(send(fault)).toMatchObject({ status: 0, receivers: [expect.any(String)] });
+  });
+
+  test("takes no place after ten minutes without room", () => {
+    const fault = `*send-command*reserve*) echo full ;; *"full --query Status"*) echo Failed ;; *"full --query"*) echo Busy`;
+    expect(send(fault)).toMatchObject({ status: 0, receivers: ["i-1"], stdout: expect.stringContaining("machines are busy") });
+  });
+
+  test("works with a platform whose document has only one parameter", () => {
+    const result = send(`*send-command*step*) ${refuse("InvalidParameters")}`);
+    expect(result).toMatchObject({ status: 0, receivers: ["i-1"], stdout: `${SENDING} to i-1\ndeployed\n`, stderr: "" });
   });
 
   test("is repeated after throttling", () => {

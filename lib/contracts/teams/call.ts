@@ -3,7 +3,13 @@ import { teamDocumentName, teamParameterName } from "./published";
 import { Probe, TeamRequest } from "./request";
 
 /** Sends a request from the team's computer, and waits for its end. */
-export const TEAM_REQUEST = program("terraform/aws-cli.sh", "terraform/team-request.sh");
+export const TEAM_REQUEST = program(
+  "terraform/aws-cli.sh",
+  "terraform/command-pace.sh",
+  "terraform/command-progress.sh",
+  "terraform/command-results.sh",
+  "terraform/team-request.sh",
+);
 
 /** Before `TEAM_REQUEST` prints this, nothing has changed. */
 export const SENDING = "mesos-constructs: sending the request";

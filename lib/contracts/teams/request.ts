@@ -1,7 +1,16 @@
 // What a team sends to its Systems Manager document. `programs/team` refuses every field that is not listed here.
 
-/** The document's only parameter: a `TeamRequest` as JSON, after gzip and base64. */
+/** The document's required parameter: a `TeamRequest` as JSON, after gzip and base64. */
 export const REQUEST_PARAMETER = "request";
+
+/**
+ * The optional parameter that lets a team follow a request, which it names with a random key.
+ *
+ * - `reserve KEY`: after the request, which is a probe, take a place on the machine, or fail with the output `Busy`
+ * - `run KEY`: keep that place during the request, and number the lines of its output
+ * - `read KEY COUNT`: ignore the request, and print the lines after the first COUNT of the team's running request
+ */
+export const STEP_PARAMETER = "step";
 
 /** SendCommand allows 97 KB for a document and its parameters together, and a document can have 64 KB. */
 export const MAX_REQUEST_CHARACTERS = 32_000;

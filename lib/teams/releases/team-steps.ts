@@ -65,6 +65,7 @@ export class TeamSteps {
     const fixed = {
       ...this.awsVariables,
       IF_FAILED: "",
+      SHOWS_PROGRESS: "yes",
       PROGRAM: lazyTemplate(() => sharedText(scope, TEAM_REQUEST)),
       PROBE: compressed(() => PROBE),
       REQUEST: compressed(request),
@@ -83,6 +84,7 @@ export class TeamSteps {
     const inputs = lazyValue(() => Object.fromEntries(this.steps.map((step) => [step.key, this.removalInput(step)])));
     const environment = {
       ...Object.fromEntries(STORED.map((name) => [name, `\${self.output.${name}}`])),
+      SHOWS_PROGRESS: "yes",
       PROGRAM: lazyTemplate(() => escapeTemplate(TEAM_REQUEST)),
       PROBE: compressed(() => PROBE),
       REQUEST: "${base64gzip(self.output.request)}",

@@ -12,7 +12,7 @@ import { FakeMetronome } from "../../fakes/metronome/fake-metronome";
 import { newStack } from "../../support/cluster";
 import { describeWithAws, putParameter } from "../../support/embedded-aws";
 import { savedDirectory } from "../../support/inputs/user-files";
-import { documentOf } from "../../support/stacks/team-machine";
+import { documentOf, filledScript } from "../../support/stacks/team-machine";
 import { Terraform } from "../../support/terraform/terraform";
 
 const PUBLISHED: PublishedTeam = {
@@ -59,9 +59,10 @@ function documentFor(endpoints: Record<"marathon" | "metronome", string>): strin
 /** An AWS CLI that runs the document on this computer. */
 function awsCliWith(document: string): FakeProgram {
   const results: string[][] = [];
-  const run = (request: string) =>
+  const folder = savedDirectory({});
+  const run = ({ request, step }: Record<string, string[]>) =>
     new Promise<string[]>((resolve) => {
-      execFile("sh", ["-c", document.replace("{{ request }}", request)], (error, stdout, stderr) =>
+      execFile("sh", ["-c", filledScript(document, folder, request[0], step[0])], (error, stdout, stderr) =>
         resolve([error === null ? "Success" : "Failed", stdout, "mesos-constructs-standard-error", stderr]),
       );
     });
@@ -76,7 +77,7 @@ function awsCliWith(document: string): FakeProgram {
         return option("--network-interface-ids") === "eni-up" ? "i-up" : "None";
       case "send-command":
         expect(option("--document-name")).toBe("mesos-constructs.prod.shop");
-        return String(results.push(await run(JSON.parse(option("--parameters")).request[0])) - 1);
+        return String(results.push(await run(JSON.parse(option("--parameters")))) - 1);
       default: {
         const result = results[Number(option("--command-id"))];
         return option("--query") === "Status" ? result[0] : result.join("\n");

@@ -35,6 +35,11 @@ export function documentOf(stack: TerraformStack, team = "Shop") {
   return { script, share, parameters: document.parameters };
 }
 
+/** The script that the SSM agent runs for a command, with a folder in place of `/run`. */
+export function filledScript(script: string, folder: string, request: string, step = "none"): string {
+  return script.replaceAll("/run/", `${folder}/`).replace("{{ request }}", request).replace("{{ step }}", step);
+}
+
 /** The share of `SHOP`, with the role `api`. */
 export function shopShare(): TeamShare {
   const { stack, addTeam } = clusterForTeams();

@@ -1,0 +1,88 @@
+import { spawnSync } from "node:child_process";
+import { mkdirSync, readdirSync, writeFileSync } from "node:fs";
+import { gzipSync } from "node:zlib";
+import { TEAM_REQUEST } from "../../lib/contracts/teams/call";
+import { CLOCK } from "../remote/run-command";
+import { clusterForTeams, documentOf, filledScript } from "../support/stacks/team-machine";
+import { HANGS, inFolder } from "../support/tools";
+
+const KEY = "0123456789abcdef";
+
+/** Waits until the file `end` exists. */
+const PROGRAM = `import os, sys, time
+if "release" in sys.stdin.read().split('"request"')[1]:
+    print("offers declined: not enough memory", flush=True)
+    open(os.environ["TMPDIR"] + "/begun", "w").close()
+    while os.path.exists(os.environ["TMPDIR"]) and not os.path.exists(os.environ["TMPDIR"] + "/end"):
+        time.sleep(0.02)
+    print("deployed")
+`;
+
+const { stack, addTeam } = clusterForTeams();
+["Shop", "Blog"].forEach((id) => addTeam(id));
+const [shop, blog] = ["Shop", "Blog"].map((id) =>
+  documentOf(stack, id).script.replace(/(?<=^echo )\S+/m, gzipSync(PROGRAM).toString("base64")),
+);
+
+/** Runs the document in the file `document`. The release ends after 40 seconds, and the AWS CLI then prints "ended". */
+const AWS = String.raw`cd "$TMPDIR"
+case "$*" in
+  *get-parameter*) echo '{"marathon":"eni-1"}' ;;
+  *describe-network*) echo i-1 ;;
+  *send-command*)
+    field() { echo "$2" | sed "s/.*\"$1\":\[\"\([^\"]*\).*/\1/"; }
+    request=$(field request "$*")
+    sed "s/REQUEST/$request/; s/STEP/$(field step "$*")/" document > "$request.sh"
+    if [ "$request" = probe ]; then sh probe.sh > probe.out; echo probe; exit; fi
+    { sh release.sh > release.out; : > done; } > /dev/null 2>&1 3>&- &
+    until [ -e begun ] || [ -e done ]; do /bin/sleep 0.02; done
+    echo release ;;
+  *"probe --query Status"*) echo Success ;;
+  *"probe --query"*) cat probe.out ;;
+  *)
+    [ "$(date)" -ge 40 ] || exec echo InProgress
+    : > end
+    until [ -e done ]; do /bin/sleep 0.02; done
+    echo ended >&3
+    echo Success; cat release.out; echo mesos-constructs-standard-error ;;
+esac`;
+
+const runDocument = (script: string, folder: string, step: string) =>
+  spawnSync("sh", { input: filledScript(script, folder, "probe", step), encoding: "utf8" });
+
+test("a team sees each line of its release once, while it runs, and leaves no files", () => {
+  inFolder((folder) => {
+    for (const [name, script] of Object.entries({ aws: AWS, ...CLOCK })) {
+      writeFileSync(`${folder}/${name}`, `#!/bin/sh\n${script}\n`, { mode: 0o755 });
+    }
+    writeFileSync(`${folder}/document`, filledScript(shop, folder, "REQUEST", "STEP"));
+    const env = {
+      ...{ PATH: `${folder}:${process.env.PATH}`, TMPDIR: folder, TRIES: `${folder}/tries` },
+      ...{ REGION: "r", PROFILE: "", ROLE_ARN: "", IF_FAILED: "", PARAMETER: "/p", DOCUMENT: "d", FRAMEWORK: "marathon" },
+      ...{ SECONDS_TO_RUN: "600", PROBE: "probe", REQUEST: "release", SHOWS_PROGRESS: "yes" },
+    };
+
+    expect(spawnSync("sh", ["-c", `exec 3>&1\n${TEAM_REQUEST}`], { env, encoding: "utf8", timeout: HANGS })).toMatchObject({
+      status: 0,
+      stdout: "mesos-constructs: sending the request to i-1\noffers declined: not enough memory\nended\ndeployed\n",
+      stderr: "",
+    });
+    const left = readdirSync(folder, { recursive: true, encoding: "utf8" });
+    expect(left.filter((name) => /^tmp\.|\.prod\.shop\./.test(name))).toEqual([]);
+  });
+});
+
+test("a team cannot read the progress of a different team, even with its key", () => {
+  inFolder((folder) => {
+    mkdirSync(`${folder}/mesos-constructs.prod.shop.${KEY}`);
+    writeFileSync(`${folder}/mesos-constructs.prod.shop.${KEY}/out`, "first\nsecond\n");
+    expect([shop, blog].map((script) => runDocument(script, folder, `read ${KEY} 1`).stdout)).toEqual(["0:\n2:second\n", "0:\n"]);
+  });
+});
+
+test("requests leave a worker of the SSM agent free for their progress", () => {
+  inFolder((folder) => {
+    const answers = [1, 2, 3, 4, 5].map((number) => runDocument(shop, folder, `reserve ${KEY.slice(1)}${number}`));
+    expect(answers.map(({ status, stdout }) => `${status} ${stdout}`)).toEqual([...Array(4).fill("0 "), "1 Busy\n"]);
+  });
+});
