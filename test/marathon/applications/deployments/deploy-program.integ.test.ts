@@ -141,7 +141,7 @@ describe("a deployment", () => {
     marathon.progress = (_, polls) => ({ running: Math.min(300, 15 * polls), healthy: 0, done: polls >= 20 });
     const [{ stdout }] = await run([{ ...app({ instances: 300 }), addresses: { "/web": ["http://web.example.com"] } }]);
     expect(stdout.match(/^\/web: \d+ of 300 instances started/gm)).toHaveLength(4);
-    expect(stdout.match(/^still waiting: /gm)).toHaveLength(1);
+    expect(stdout.match(/^still waiting: /gm)).toHaveLength(2);
     expect(stdout).toContain(
       "/web runs on agent-0010:31000\n/web has 290 more instances\n/web is available at http://web.example.com\n",
     );
