@@ -2,6 +2,7 @@ import minimatch from "minimatch";
 import { advised } from "../../lib/core/command";
 import { Failure } from "../failure";
 import { secretsOf } from "../secrets/generated";
+import { teamImportsOf } from "../stacks/manifests";
 import { readStacks, stackNamesIn } from "../stacks/stacks";
 import { Options } from "./options";
 
@@ -25,4 +26,9 @@ export function chosenStacks({ output, patterns }: Options): readonly string[] {
 /** Whether a stack has generated secrets. */
 export function hasSecrets({ output }: Options, name: string): boolean {
   return readStacks({ output }, [name]).some(({ json }) => secretsOf(json).size > 0);
+}
+
+/** Whether a stack releases as a team, which has no access for `status`. */
+export function isOfTeam({ output }: Options, name: string): boolean {
+  return teamImportsOf(readStacks({ output }, [name])).length > 0;
 }

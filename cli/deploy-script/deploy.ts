@@ -3,7 +3,7 @@ import type { Cdk } from "../../lib/core/project-scripts";
 import { printColored } from "../terminal/dialog";
 import { print, printError } from "../terminal/output";
 import { withApprovals } from "./cdktf-approvals";
-import { chosenStacks, hasSecrets } from "./chosen-stacks";
+import { chosenStacks, hasSecrets, isOfTeam } from "./chosen-stacks";
 import { DeploymentLog } from "./deployment-log";
 import { folderArgs, parseOptions } from "./options";
 import { deploymentResult, notApproved, notStarted, synthesisErrors } from "./result";
@@ -45,7 +45,8 @@ export async function deploy(cdk: Cdk, args: readonly string[]): Promise<number>
 
   const log = new DeploymentLog(stacks, printColored, printError);
   const status = await steps.run(cdk, [...deployment, ...args], log);
-  const result = deploymentResult(log, { status, isInterrupted: steps.isInterrupted, options });
+  const isTeam = stacks.every((name) => isOfTeam(options, name));
+  const result = deploymentResult(log, { status, isInterrupted: steps.isInterrupted, isTeam, options });
   // cdktn also exits with 0 if it has applied nothing.
   return end(status === 0 && !log.isComplete ? 1 : status, result);
 }

@@ -15,6 +15,7 @@ const RETRY = "Correct the cause, and run the same command again.";
 export interface Ending {
   readonly status: number;
   readonly isInterrupted: boolean;
+  readonly isTeam?: boolean;
   readonly options: Options;
 }
 
@@ -60,14 +61,14 @@ function failureOf({ name, awaitsApproval, errors }: StackLog, { status, isInter
   ];
 }
 
-function nextSteps(stacks: readonly StackLog[], log: DeploymentLog, { status, isInterrupted, options }: Ending): string[] {
+function nextSteps(stacks: readonly StackLog[], log: DeploymentLog, { status, isInterrupted, isTeam, options }: Ending): string[] {
   const command = (...words: string[]) => [COMMAND, ...words, ...folderArgs(options).map(shellQuote)].join(" ");
   const deployWith = (option: string) => [DEPLOY, "--", ...options.args.map(shellQuote), option].join(" ");
   if (log.isComplete && (status === 0 || isInterrupted)) {
     const names = stacks.map(({ name }) => name);
     return [
       ...(isInterrupted ? ["Terraform finished despite the interruption."] : []),
-      `Health:       ${command("status")}`,
+      ...(isTeam ? [] : [`Health:       ${command("status")}`]),
       `All outputs:  ${cdkCommand("output", ...names, ...options.appArgs.map(shellQuote))}`,
     ];
   }

@@ -1,6 +1,7 @@
 import type { BuildLocal, MirrorLocal, ObjectsLocal, StepsLocal } from "../../lib/contracts/manifests/locals";
 import type { ManifestLocal, NodesManifest } from "../../lib/contracts/manifests/nodes";
 import type { PluginNeeds, PluginsLocal } from "../../lib/contracts/software/plugin-lock";
+import type { TeamLocal, TeamNames } from "../../lib/contracts/teams/call";
 import { cdkCommand } from "../../lib/core/command";
 import { Failure } from "../failure";
 import { Stack } from "./stacks";
@@ -51,6 +52,14 @@ export function mirroredObjectsOf(stack: Stack): ObjectsLocal["mesosConstructsOb
 export function pluginNeedsOf(stacks: readonly Stack[]): PluginNeeds[] {
   const all = stacks.flatMap(localsOf<PluginsLocal>).flatMap(({ mesosConstructsPlugins }) => mesosConstructsPlugins ?? []);
   return withoutEscapes([...new Map(all.map((needs) => [needs.path, needs])).values()]);
+}
+
+/** The clusters that the stacks import as a team. None if they have machines, because the commands then use those. */
+export function teamImportsOf(stacks: readonly Stack[]): Array<{ readonly stack: Stack; readonly names: TeamNames }> {
+  const imports = stacks.flatMap((stack) =>
+    localsOf<TeamLocal>(stack).flatMap(({ mesosConstructsTeam: names }) => (names === undefined ? [] : { stack, names })),
+  );
+  return imports.length > 0 && stacks.some((stack) => manifestsOf(stack).length > 0) ? [] : imports;
 }
 
 export function localsOf<Local>({ json }: Stack): Array<Partial<Local>> {

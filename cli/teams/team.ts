@@ -1,11 +1,11 @@
 import { gzipSync } from "node:zlib";
-import { PROBE, requestVariables, TEAM_REQUEST, TeamAction, TeamLocal, TeamNames } from "../../lib/contracts/teams/call";
+import { PROBE, requestVariables, TEAM_REQUEST, TeamAction, TeamNames } from "../../lib/contracts/teams/call";
 import { PublishedTeam, teamParameterName } from "../../lib/contracts/teams/published";
 import { awsOf, checkedLocation } from "../aws/account";
 import { AwsCli } from "../aws/aws-cli";
 import { Failure } from "../failure";
 import { parseJson } from "../parse-json";
-import { localsOf, manifestsOf } from "../stacks/manifests";
+import { teamImportsOf } from "../stacks/manifests";
 import { StackReader } from "../stacks/stacks";
 import { ProcessResult, tryProcess } from "../subprocess/subprocess";
 import { checkId, isApplication } from "../tasks/task";
@@ -16,11 +16,8 @@ const compressed = (request: object) => gzipSync(JSON.stringify(request)).toStri
 export class Team {
   /** The team of an application or a job. Undefined if the stacks have machines, or import no cluster. */
   public static async find(read: StackReader, stackName: string | undefined, id: string): Promise<Team | undefined> {
-    const stacks = read(stackName === undefined ? [] : [stackName]);
-    const imports = stacks.flatMap((stack) =>
-      localsOf<TeamLocal>(stack).flatMap(({ mesosConstructsTeam: names }) => (names === undefined ? [] : { stack, names })),
-    );
-    if (imports.length === 0 || stacks.some((stack) => manifestsOf(stack).length > 0)) {
+    const imports = teamImportsOf(read(stackName === undefined ? [] : [stackName]));
+    if (imports.length === 0) {
       return undefined;
     }
 

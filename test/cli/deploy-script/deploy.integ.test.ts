@@ -49,6 +49,15 @@ test("synthesizes, creates the secrets, deploys, and prints the result on standa
   });
 });
 
+test("does not advise a team to run status", async () => {
+  const locals = { team: { mesosConstructsTeam: { clusterName: "prod", teamName: "search" } } };
+  const prepare = (folder: string) => writeFileSync(join(folder, "cdktf.out/apps/cdk.tf.json"), JSON.stringify({ locals }));
+  const code = "echo 'apps  Initializing the backend...'; echo 'Apply complete! Resources: 1 added.'";
+
+  const { stdout } = await deployWith(code, { stacks: ["apps"], prepare });
+  expect(stdout).toMatch(/\nDeployed apps: 1 added\.\nAll outputs: .*\n$/);
+});
+
 test("prints the cause of a failed synthesis on standard error", async () => {
   expect(await deployWith("echo 'Error: name is wrong' >&2; echo '    at main.ts:1' >&2; exit 3")).toMatchObject({
     status: 3,
