@@ -91,6 +91,19 @@ describe.each(PYTHONS)("the filter between Traefik and Marathon, with %s", (pyth
     expect([await shown(release([IGNORED])), await shown(release([FAILED]))]).toEqual(["old new", "old"]);
   });
 
+  test("ignores the results that a restarted task has inherited, and checks it itself", async () => {
+    let status = 500;
+    const answers: number[] = [];
+    const port = await cluster.listen((_, response) => answers.push(status) && response.writeHead(status).end());
+    const restarted = { ...task("restarted", V1, [{ ...ALIVE, lastSuccess: V2 }], port), startedAt: V3 };
+    const application = web(V1, [restarted], { healthChecks: [HTTP] });
+    await start();
+    await eventually(10, async () => expect([await shown(application), answers.length > 1]).toEqual(["", true]));
+
+    status = 200;
+    await eventually(10, async () => expect(await shown(application)).toBe("restarted"));
+  });
+
   test("keeps a new task that has passed its probes until Marathon has a verdict, also without old tasks", async () => {
     const port = await cluster.task("new");
     const [old, first, second] = [task("old", V1, [ALIVE]), task("first", V2, [], port), task("second", V2, [], port)];

@@ -1,9 +1,10 @@
 import { TerraformOutput, TerraformVariable, Testing } from "cdktf";
-import { ComponentOutputs, MarathonApplication, MarathonGroup, MarathonPod, TraefikDiscovery } from "../../../lib";
+import { ComponentOutputs, MarathonApplication, MarathonGroup, MarathonPod, MesosAgentPool, TraefikDiscovery } from "../../../lib";
 import { Synthesized } from "../../support/cluster";
 import { savedFile } from "../../support/inputs/user-files";
+import { newHosts } from "../../support/stacks/hosts";
 import { scriptOf, scriptParts } from "../../support/steps/run-step";
-import { application, marathonWithAccess, WEB } from "./applications";
+import { application, inputOf, marathonWithAccess, WEB } from "./applications";
 
 test("rollback and autoscaled reach the step of each kind, and only autoscaled runs it again", () => {
   const { stack, marathon } = marathonWithAccess();
@@ -60,4 +61,16 @@ describe("addresses", () => {
       /url of the application \/web\/server is unknown, because this app has no Traefik/,
     );
   });
+});
+
+test("a refused connection proves a closed port only if the library manages the firewalls of all agents", () => {
+  const cluster = application();
+  const { stack, masters } = cluster;
+  new MesosAgentPool(stack, "Ours", { masters });
+  expect(inputOf(cluster)).not.toHaveProperty("mayRefuseMarathon");
+
+  const mixed = application();
+  new MesosAgentPool(mixed.stack, "Ours", { masters: mixed.masters });
+  new MesosAgentPool(mixed.stack, "Rack", { masters: mixed.masters, nodes: newHosts(mixed.stack, [1]) });
+  expect(inputOf(mixed)).toHaveProperty("mayRefuseMarathon", true);
 });

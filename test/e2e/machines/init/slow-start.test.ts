@@ -60,7 +60,7 @@ cluster.addApplication("Shop", ${JSON.stringify({ ...SHOP, ...changes })});`;
     const all = lists.flatMap((list, index) =>
       [...list.matchAll(/^(\w+) (shop\.[^.]+)/gm)].map(([, id, instance]) => ({ id, instance, agent: README_AGENTS[index] })),
     );
-    return all.toSorted((a, b) => a.instance.localeCompare(b.instance));
+    return all.sort((a, b) => a.instance.localeCompare(b.instance));
   }
 
   const kill = ({ agent, id }: Container) => project.onMachine(agent, `sudo docker kill ${id} || true`);
@@ -69,7 +69,7 @@ cluster.addApplication("Shop", ${JSON.stringify({ ...SHOP, ...changes })});`;
     await eventually(240, async () => {
       const ids = (await containers()).map(({ id }) => id);
       expect(ids).toHaveLength(count);
-      expect(recentTexts(answers).toSorted()).toEqual(ids.toSorted());
+      expect(recentTexts(answers).sort()).toEqual(ids.sort());
     });
   }
 

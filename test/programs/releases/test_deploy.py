@@ -1,0 +1,70 @@
+from marathon_states import DEPLOYING, IDS, LATER, NEW, OLD, READY_LEADER, app, failure, read_request, stamp, task
+from program_case import ProgramCase, new_step
+
+from programs.api.deploy import deploy
+from programs.cli.status.marathon import deployment_summary
+
+RELEASE = "PUT /v2/apps/web?force=false&partialUpdate=false"
+SETTLED = [task(name, started=-900, alive=True, host="agent-1") for name in "ab"]
+BEFORE = app(cmd="old", tasks=SETTLED)
+
+
+def changed(cmd, *tasks, **fields):
+    return app(cmd=cmd, version=LATER, versionInfo={"lastConfigChangeAt": LATER}, tasks=list(tasks), **fields)
+
+
+class Deploying(ProgramCase):
+    def deploy(self, definition, states):
+        """Marathon goes through the states after the request. Returns the error."""
+        after = self.over_time(states)
+        read = {read_request("apps"): lambda: {"app": after() if self.writes else BEFORE}}
+        self.answers = {**READY_LEADER, **read, RELEASE: {"deploymentId": "d1"}}
+        rules = {"comparison": {"cmd": None, "instances": 1}, "decided": {}, "merges": False, "force": False}
+        try:
+            deploy(new_step(id=IDS["apps"], definition={"instances": 2, **definition}, rollback=True, **rules))
+        except SystemExit:
+            pass
+        return self.stderr.getvalue()
+
+    def test_scaling_does_not_answer_for_the_earlier_instances(self):
+        added = task("added", LATER, alive=True, host="agent-2")
+        crashing = {
+            second: app(cmd="old", instances=3, version=LATER, tasks=[SETTLED[0], added], lastTaskFailure=failure(f"b.{second}"))
+            for second in range(0, 100, 10)
+        }
+
+        self.assertEqual(self.deploy({"cmd": "old", "instances": 3}, crashing), "")
+        self.assertRegex(self.stdout.getvalue(), "warning: /web has 2 of 3 healthy instances; .*\n/web is deployed\n")
+
+    def test_a_late_rollback_leaves_the_repair(self):
+        states = {0: changed("broken", deployments=DEPLOYING), 50: changed("repair", deployments=DEPLOYING)}
+
+        self.assertIn("no rollback, because a different release has changed /web", self.deploy({"cmd": "broken"}, states))
+        self.assertEqual([request for request, _ in self.writes], [RELEASE])
+
+    def test_the_health_of_a_different_release_is_no_success(self):
+        repair = changed("repair", *(task(name, LATER, started=-90, alive=True) for name in "cd"))
+        error = self.deploy({"cmd": "broken"}, {0: changed("broken", deployments=DEPLOYING), 50: repair})
+        self.assertIn("a different release has changed /web meanwhile", error)
+
+
+class Stuck(ProgramCase):
+    def test_a_deployment_is_stuck_when_a_release_would_have_given_up(self):
+        def is_stuck(*tasks):
+            deployment = {"affectedApps": ["/web"], "version": NEW}
+            return deployment_summary(deployment, {"/web": app(tasks=list(tasks))})["isStuck"]
+
+        def passed(at):
+            return task("web.1", started=-900, healthCheckResults=[{"alive": True, "firstSuccess": stamp(at)}])
+
+        self.assert_results(
+            is_stuck,
+            [
+                (task("web.1", started=-358), False),
+                (task("web.1", started=-361), True),
+                (passed(-358), False),
+                (passed(-361), True),
+                (task("web.2", started=-5), True),
+                (task("web.1", OLD, started=-5), True),
+            ],
+        )
