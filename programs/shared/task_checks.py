@@ -62,7 +62,7 @@ class TaskCheck(object):
         inside = "127.0.0.1", ports_of(app)[index].get("containerPort") or self.address[1]
         self.host = "%s:%d" % (inside if check.get("protocol", "").startswith("MESOS_") else self.address)
 
-    def send(self, seconds):
+    def ask(self, seconds):
         # type: (float) -> CheckAnswer
         protocol = self.check.get("protocol", "HTTP")
         try:

@@ -61,7 +61,7 @@ def is_checked_inside(app, index):
 def ask_task(app, task, check):
     # type: (Json, Json, Json) -> Optional[CheckAnswer]
     try:
-        return TaskCheck(app, task, check).send(PROBE_SECONDS)
+        return TaskCheck(app, task, check).ask(PROBE_SECONDS)
     except (LookupError, ValueError):
         return None
 

@@ -26,7 +26,7 @@ class Probe(object):
     def repeat(self):
         # type: () -> None
         while not self.is_stopped:
-            has_passed = all(each.send(each.check.get("timeoutSeconds", 20)).passes for each in self.checks)
+            has_passed = all(each.ask(each.check.get("timeoutSeconds", 20)).passes for each in self.checks)
             if has_passed != self.has_passed:
                 self.has_passed = has_passed
                 self.on_change()
