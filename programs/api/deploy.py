@@ -4,7 +4,7 @@ An unchanged definition is a no-op.
 """
 
 import functools
-from typing import Dict, List, Optional
+from typing import Dict, List, Optional, Tuple
 
 from programs.api.aliases import Json
 from programs.api.definitions.comparison import format_value, normalize, without_empty
@@ -22,6 +22,7 @@ from programs.api.definitions.marathon_comparison import (
 from programs.api.frameworks.marathon_counts import restarts_pod
 from programs.api.frameworks.marathon_leader import Leader
 from programs.api.volumes.marathon_volumes import dropped_owners, require_consent
+from programs.api.releases.other_releases import OtherReleases, is_one_off
 from programs.api.releases.rollback import roll_back, working_version
 from programs.api.frameworks.step import Step, log, read_input
 from programs.shared.marathon_health import Blame, instance_counts, watch_seconds
@@ -77,8 +78,8 @@ def blames_for(resource, current):
 
 
 def start_deployment(resource):
-    # type: (MarathonResource) -> Optional[Dict[str, Blame]]
-    """Returns the result of `blames_for()`, or None if the definition did not differ."""
+    # type: (MarathonResource) -> Tuple[Optional[Dict[str, Blame]], Optional[str]]
+    """Returns the result of `blames_for()`, or None if the definition did not differ, and the version that Marathon has reported."""
     step = resource.step
     config, leader, blames = step.config, Leader(resource), None
     while True:
@@ -89,7 +90,7 @@ def start_deployment(resource):
         lines = definition_changes(config, current, step.hide)
         if not lines:
             log("%s is up to date" % resource.id)
-            return blames
+            return blames, None
         if leader.had_to_wait():
             continue
         blames = blames_for(resource, status)
@@ -107,7 +108,7 @@ def start_deployment(resource):
             if answer[0] not in (200, 201):
                 step.fail("Marathon rejected %s: %s" % (resource.id, resource.error_text(*answer)))
             log("started deployment %s" % answer[1].get("deploymentId"))
-            return blames
+            return blames, answer[1].get("version")
 
 
 def wait_for_one_off_tasks(resource):
@@ -115,7 +116,7 @@ def wait_for_one_off_tasks(resource):
     """A deployment of their group would end them, and its rollback would run their commands again."""
     while resource.kind == "groups":
         apps = statuses(resource, resource.read())
-        names = [app["id"] for app in apps if "mesos-constructs.run" in (app.get("labels") or {})]
+        names = [app["id"] for app in apps if is_one_off(app)]
         if not names:
             return
         reason = "a one-off task runs in %s; wait for it, or delete that application" % " and ".join(names)
@@ -126,15 +127,6 @@ def risk_lines(resource):
     # type: (MarathonResource) -> List[str]
     is_open = any(app.get("deployments") and instance_counts(app)[2] for app in statuses(resource, resource.read()))
     return ["the deployment is still open. " + ELECTION_RISK] if is_open else []
-
-
-def foreign_changes(progress, current):
-    # type: (Progress, Optional[Json]) -> List[str]
-    """What somebody else has changed since the release began. A canceled apply keeps running, so that can be its rollback."""
-    step, first = progress.resource.step, definition_in(progress.resource, progress.first)
-    # Marathon's plugins and options can make a definition differ from the start.
-    own = definition_changes(step.config, first, step.hide)
-    return [line for line in definition_changes(step.config, current, step.hide) if line not in own]
 
 
 def log_success(progress):
@@ -160,7 +152,7 @@ def deploy(step):
     wait_for_one_off_tasks(resource)
     rolls_back = step.config.get("rollback")
     previous = working_version(resource) if rolls_back else None
-    blames = start_deployment(resource)
+    blames, version = start_deployment(resource)
     differed = blames is not None
 
     step.if_left = "a deployment of %s can still be open; %s. %s" % (resource.id, step.again, ELECTION_RISK) if differed else None
@@ -168,9 +160,10 @@ def deploy(step):
     progress = Progress(resource, step.config.get("maxSeconds", 0), bool(previous and differed), blames)
     lines = progress.wait()
     verdict = progress.clock.verdict()
+    others = OtherReleases(step, version, definition_in(resource, progress.first))
     outcome = []  # type: List[str]
     if lines and previous and differed:
-        outcome = roll_back(resource, previous, lambda current: bool(foreign_changes(progress, current)))
+        outcome = roll_back(resource, previous, lambda current: bool(others.changes(current)))
     step.if_left = None
 
     if outcome:
@@ -186,8 +179,11 @@ def deploy(step):
     if lines:
         step.fail("%s: %s" % (verdict, "\n  ".join(lines + risk_lines(resource))))
 
-    changes = foreign_changes(progress, definition_in(resource, progress.last))
-    if changes:
+    last = definition_in(resource, progress.last)
+    changes = others.changes(last)
+    if changes and others.have_only_scaled(last):
+        log("\n  ".join(["warning: somebody has scaled %s meanwhile; the next release undoes that:" % resource.id] + changes))
+    elif changes:
         step.fail("\n  ".join(["a different release has changed %s meanwhile; %s:" % (resource.id, step.again)] + changes))
     log_success(progress)
 

@@ -2,6 +2,7 @@ from marathon_states import DEPLOYING, IDS, LATER, NEW, OLD, READY_LEADER, app, 
 from program_case import ProgramCase, new_step
 
 from programs.api.deploy import deploy
+from programs.api.releases.other_releases import OtherReleases
 from programs.cli.status.marathon import deployment_summary
 
 RELEASE = "PUT /v2/apps/web?force=false&partialUpdate=false"
@@ -10,7 +11,11 @@ BEFORE = app(cmd="old", tasks=SETTLED)
 
 
 def changed(cmd, *tasks, **fields):
-    return app(cmd=cmd, version=LATER, versionInfo={"lastConfigChangeAt": LATER}, tasks=list(tasks), **fields)
+    return app(**{"cmd": cmd, "version": LATER, "versionInfo": {"lastConfigChangeAt": LATER}, "tasks": list(tasks), **fields})
+
+
+def healthy(names, version=LATER):
+    return [task(name, version, started=0, alive=True, host="agent-1") for name in names]
 
 
 class Deploying(ProgramCase):
@@ -18,7 +23,7 @@ class Deploying(ProgramCase):
         """Marathon goes through the states after the request. Returns the error."""
         after = self.over_time(states)
         read = {read_request("apps"): lambda: {"app": after() if self.writes else BEFORE}}
-        self.answers = {**READY_LEADER, **read, RELEASE: {"deploymentId": "d1"}}
+        self.answers = {**READY_LEADER, **read, RELEASE: {"deploymentId": "d1", "version": LATER}}
         rules = {"comparison": {"cmd": None, "instances": 1}, "decided": {}, "merges": False, "force": False}
         try:
             deploy(new_step(id=IDS["apps"], definition={"instances": 2, **definition}, rollback=True, **rules))
@@ -46,6 +51,36 @@ class Deploying(ProgramCase):
         repair = changed("repair", *(task(name, LATER, started=-90, alive=True) for name in "cd"))
         error = self.deploy({"cmd": "broken"}, {0: changed("broken", deployments=DEPLOYING), 50: repair})
         self.assertIn("a different release has changed /web meanwhile", error)
+
+    def test_a_different_release_can_come_before_the_first_poll(self):
+        latest = stamp(1)
+        error = self.deploy({"cmd": "mine"}, {0: changed("other", *healthy("cd", latest), version=latest)})
+        self.assertIn("a different release has changed /web meanwhile", error)
+
+        self.reset()
+        error = self.deploy({"cmd": "mine"}, {0: changed("other", deployments=DEPLOYING, version=latest)})
+        self.assertIn("no rollback, because a different release has changed /web", error)
+
+    def test_a_plugin_may_change_the_definition_of_the_release(self):
+        self.assertEqual(self.deploy({"cmd": "mine"}, {0: changed("wrapper mine", *healthy("cd"))}), "")
+
+    def test_scaling_by_somebody_else_does_not_fail_a_good_release(self):
+        states = {0: changed("new", *healthy("cd")), 20: changed("new", *healthy("cde"), instances=3)}
+
+        self.assertEqual(self.deploy({"cmd": "new"}, states), "")
+        self.assertRegex(self.stdout.getvalue(), "warning: somebody has scaled /web meanwhile.*\n.*instances: 3 -> 2")
+
+    def test_a_one_off_task_in_the_group_is_no_release(self):
+        group = {"id": "/shop", "apps": [{"id": "/shop/web", "cmd": "new"}]}
+        step = new_step(id="/shop", definition=group, comparison={"cmd": None}, decided={})
+        step.config["kind"] = "groups"
+        others = OtherReleases(step, None, None)
+
+        def with_added(**fields):
+            return {**group, "apps": [*group["apps"], {"id": "/shop/added", **fields}]}
+
+        self.assertEqual(others.changes(with_added(labels={"mesos-constructs.run": "true"})), [])
+        self.assertEqual(others.changes(with_added()), ["removing /shop/added"])
 
 
 class Stuck(ProgramCase):
