@@ -57,8 +57,9 @@ def closed_port_advice(app, index, is_local_only):
 
 def describe_answer(check, answer):
     # type: (Json, CheckAnswer) -> str
-    """Empty if the task has not answered. The query of a redirect can have a token."""
-    target = " to " + re.sub("[^ -~]", "?", answer.location.split("?")[0])[:200] if answer.location else ""
+    """Empty if the task has not answered. The login and the parameters of a redirect can have secrets."""
+    location = re.sub(r"(?s)(?<=//)[^/?#]*@|[?#;].*", "", answer.location)
+    target = " to " + re.sub("[^ -~]", "?", location)[:200] if location else ""
     if answer.status:
         return "GET %s returns HTTP %d%s" % (check.get("path") or "/", answer.status, target)
     return "the port of the health check refuses connections" if answer.is_refused else ""

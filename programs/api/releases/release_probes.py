@@ -15,6 +15,7 @@ from programs.api.frameworks.marathon_counts import POD_CHECKS
 from programs.api.frameworks.step import Step
 from programs.shared.marathon_health import healthy_tasks, is_current, parse_time, running_in
 from programs.shared.task_checks import CheckAnswer, TaskCheck, checked_index, ports_of
+from programs.shared.time_limit import result_within
 
 PROBE_SECONDS = 2
 PROBE_PAUSE_SECONDS = 10
@@ -60,10 +61,12 @@ def is_checked_inside(app, index):
 
 def ask_task(app, task, check):
     # type: (Json, Json, Json) -> Optional[CheckAnswer]
+    """None if the task lacks the port, or takes too long."""
     try:
-        return TaskCheck(app, task, check).ask(PROBE_SECONDS)
+        task_check = TaskCheck(app, task, check)
     except (LookupError, ValueError):
         return None
+    return result_within(PROBE_SECONDS, lambda: task_check.ask(PROBE_SECONDS), None)
 
 
 class ReleaseProbes(object):

@@ -5,16 +5,16 @@ Only a master's machine reaches the agents and has their login. Its record of he
 
 import json
 import re
-import threading
 from typing import Any, List, Optional, Tuple
 
 from programs.api.aliases import Json
 from programs.api.frameworks.framework_client import FrameworkClient
 from programs.api.masters.claiming_client import HEALTH_RECORD
 from programs.shared.daemon_tls import context_for_masters
-from programs.shared.hiding import SECRET_PART
+from programs.shared.hiding import PASSWORD_FORMS, SECRET_PART
 from programs.shared.http_client import Unreachable, basic_authorization, send
 from programs.shared.processes import text_in
+from programs.shared.time_limit import result_within
 
 OUTPUT_SECONDS = 5
 # Agents return at most 16 pages.
@@ -28,11 +28,13 @@ NOISE = re.compile(
     r"|Executing pre-exec|Preparing rootfs|Changing root to|Overwriting environment|[ \t]+at \S).*"
 )
 CONTROLS = re.compile(r"\x1b\[[0-?]*[ -/]*[@-~]|[\x00-\x08\x0b\x0c\x0e-\x1f\x7f-\x9f]")
-# The step does not know the secrets that a task fetches itself. Each group precedes a password.
-LIKELY_PASSWORD = re.compile(
-    r"(?i)(://[^\s/:@]*:)\S{1,200}(?=@)"
-    r"""|(\bBearer |authorization: \w+ |(?:%s)\w{0,30}["']?(?: ?= ?|: ?(?=["'])))(?:".*?"|'.*?'|\S+)""" % SECRET_PART.pattern
+# The step does not know the secrets that a task fetches itself. The group is a password. "token: expired" is only a message.
+NAMED_PASSWORD = re.compile(
+    r"""(?i)(?:\bBearer |authorization: \w+ |passw(?:or)?d: |--[\w-]{0,30}(?:%s) (?!-)"""
+    r"""|(?:%s)\w{0,30}["']?(?: ?=>? ?|: ?(?![a-z ]+\b(?:\W|$))))(".*?"|'.*?'|\S+)""" % ((SECRET_PART.pattern,) * 2)
 )
+# Some patterns are slow on longer lines.
+EXAMINED_LENGTH = 1000
 
 
 class TaskOutput(object):
@@ -108,6 +110,19 @@ def check_failure(executor_log, task_id):
     return reason
 
 
+def without_passwords(text):
+    # type: (str) -> str
+    def hidden(found):
+        # type: (Any) -> str
+        start, end = found.span(found.re.groups)
+        return found.string[found.start() : start] + "(secret)" + found.string[end : found.end()]
+
+    text = "\n".join(line[:EXAMINED_LENGTH] for line in text.splitlines())
+    for form in PASSWORD_FORMS + [NAMED_PASSWORD]:
+        text = form.sub(hidden, text)
+    return text
+
+
 def fetch_output(client, task):
     # type: (FrameworkClient, Json) -> TaskOutput
     config, task_id = client.step.config, task.get("taskId") or task["id"]
@@ -119,8 +134,7 @@ def fetch_output(client, task):
     def printable(text):
         # type: (str) -> List[str]
         text = client.step.hide(NOISE.sub("", CONTROLS.sub("", text)))
-        text = LIKELY_PASSWORD.sub(lambda found: (found.group(1) or found.group(2)) + "(secret)", text)
-        lines = [line.rstrip() for line in text.splitlines() if line.strip()]
+        lines = [line.rstrip() for line in without_passwords(text).splitlines() if line.strip()]
         return [line[:LINE_LENGTH] + ("..." if line[LINE_LENGTH:] else "") for line in lines]
 
     reasons = printable(check_failure(executor_log, task_id))
@@ -136,18 +150,4 @@ def fetch_output(client, task):
 def read_output(client, task):
     # type: (FrameworkClient, Json) -> TaskOutput
     """`task` is a task or a `lastTaskFailure` of the step's definition. The result is empty after any error, or after a few seconds."""
-    results = [TaskOutput()]
-
-    def fetch():
-        # type: () -> None
-        try:
-            results.append(fetch_output(client, task))
-        except Exception:
-            pass
-
-    # The timeout of a socket limits neither DNS nor a slow response.
-    thread = threading.Thread(target=fetch)
-    thread.daemon = True
-    thread.start()
-    thread.join(OUTPUT_SECONDS)
-    return results[-1]
+    return result_within(OUTPUT_SECONDS, lambda: fetch_output(client, task), TaskOutput())

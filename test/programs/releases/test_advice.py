@@ -120,6 +120,7 @@ class HealthAdvice(ProgramCase):
             [
                 (CheckAnswer(status=400), "GET /up returns HTTP 400"),
                 (CheckAnswer(status=301, location="https://a/\x1bb?token=1"), "GET /up returns HTTP 301 to https://a/?b"),
+                (CheckAnswer(status=302, location="//u:p@a/in;session=1#token=2"), "GET /up returns HTTP 302 to //a/in"),
                 (CheckAnswer(is_refused=True), "the port of the health check refuses connections"),
                 (CheckAnswer(), ""),
             ],

@@ -1,13 +1,14 @@
 import socket
 import threading
 from http.server import BaseHTTPRequestHandler, HTTPServer
+from unittest import mock
 
 from marathon_states import OLD, READY_LEADER, app, read_request, task
 from program_case import ProgramCase, new_step
 
 from programs.api.frameworks.marathon_client import MarathonResource
 from programs.api.releases.deployment_status import Progress
-from programs.api.releases.release_probes import labelled_ports
+from programs.api.releases.release_probes import ask_task, labelled_ports
 
 CONTAINER = {"portMappings": [{"containerPort": 8000, "hostPort": 0}, {"containerPort": 9000, "hostPort": 0}]}
 SERVICE_PORT = "traefik.http.services.web_0.loadbalancer.server.Port"
@@ -41,6 +42,16 @@ class Labels(ProgramCase):
                 ({**ROUTED, "traefik.enable": "false"}, []),
             ],
         )
+
+
+class Streaming(ProgramCase):
+    def test_an_endless_answer_does_not_block_the_release(self):
+        has_returned = threading.Event()
+        self.addCleanup(has_returned.set)
+        self.patch("programs.api.releases.release_probes.PROBE_SECONDS", 0.05)
+        self.patch("programs.shared.task_checks.TaskCheck.ask", mock.Mock(side_effect=lambda _: has_returned.wait(30)))
+
+        self.assertIsNone(ask_task({"container": CONTAINER}, {"host": "agent.invalid", "ports": [1, 2]}, {}))
 
 
 class Probing(ProgramCase):
