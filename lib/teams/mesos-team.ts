@@ -3,6 +3,7 @@ import { PublishedTeam, teamDocumentName, teamParameterName } from "../contracts
 import { RESERVED_VARIABLES, TeamShare } from "../contracts/teams/share";
 import { SsmParameter } from "../core/aws";
 import { CATALOGUE, comparison } from "../marathon/applications/application-catalogue";
+import { hasForeignFirewall } from "../marathon/applications/foreign-firewall";
 import { MarathonApi } from "../marathon/marathon-api";
 import { CATALOGUE as JOB_CATALOGUE } from "../metronome/jobs/job-catalogue";
 import { MetronomeApi } from "../metronome/metronome-api";
@@ -106,11 +107,12 @@ export class MesosTeam extends Construct {
 
   private shareWith(owned: OwnedNames): TeamShare {
     const { marathon, metronome, tasks } = this;
-    const { version, servicePorts, zoneGuard } = marathon.api;
+    const { masters, version, servicePorts, zoneGuard } = marathon.api;
     return {
       ...owned,
       ...tasks.additions,
       spreads: zoneGuard?.spreads !== false && tasks.hasSeveralZones,
+      ...(hasForeignFirewall(masters) && { mayRefuseMarathon: true }),
       reservedVariables: RESERVED_VARIABLES,
       marathon: { client: marathon.client, comparison: comparison(version, servicePorts), decided: CATALOGUE.decided({}) },
       metronome: metronome && { client: metronome.client, comparison: JOB_CATALOGUE.comparison(metronome.api.version) },

@@ -6,7 +6,7 @@ import { MAX_REQUEST_CHARACTERS, MAX_REQUEST_SECONDS, REQUEST_PARAMETER, STEP_PA
 import { TeamShare } from "../contracts/teams/share";
 import { SsmDocument } from "../core/aws";
 import { checkLater } from "../core/check-later";
-import { TerraformResource } from "../core/terraform";
+import { Fn, TerraformResource } from "../core/terraform";
 import { TOKEN } from "../core/tokens";
 import { asciiJson, shellQuote } from "../machine/files/formats";
 import { HOUR } from "../remote/systems-manager-command";
@@ -16,7 +16,13 @@ import { lazyTemplate, referencesInJson, renderTemplate } from "../terraform/tem
 const MAX_DOCUMENT_BYTES = 64_000;
 
 /** A reference is usually the ARN of a role, or shorter. */
-const TYPICAL_REFERENCE = "x".repeat(120);
+const REFERENCE_LENGTH = 120;
+
+/** The part of a reference that differs from the others, and that gzip cannot shorten. */
+const RANDOM_LENGTH = 32;
+
+/** The output of Terraform's gzip can be slightly longer than that of Node's. */
+const GZIP_MARGIN = 1.05;
 
 /** The place of the operating system in the header of gzip, and the value for Unix. */
 const [SYSTEM_BYTE, UNIX] = [9, 3];
@@ -34,20 +40,23 @@ export function createTeamDocument(scope: Construct, { name, python, tags, share
   const packed = packedProgram();
   // Systems Manager would read Docker's template for log streams as a parameter.
   const shareText = () => asciiJson(share()).replaceAll("{{", String.raw`\u007b\u007b`);
-  const content = () => documentContent(name, python, packed, shareText());
+  const contentWith = (text: string) => documentContent(name, python, packed, text);
+  const fitsUncompressed = () => contentWith(withTypicalValues(shareText())).length <= MAX_DOCUMENT_BYTES;
   const template = (text: () => string) => lazyTemplate(() => renderTemplate(referencesInJson(text())));
 
   // SendCommand accepts every version of a document, so an update would leave the team its former share.
   const version = new TerraformResource(scope, "team-share", { terraformResourceType: "terraform_data" });
   version.addOverride("triggers_replace", {
-    program: createHash("sha256")
-      .update(documentContent(name, python, packed, ""))
-      .digest("hex"),
+    program: sha256(contentWith("")),
     share: template(shareText),
   });
 
+  const compressedShare = Fn.base64gzip(version.getStringAttribute("triggers_replace.share"));
+  const content = () => contentWith(fitsUncompressed() ? shareText() : `"${compressedShare}"`);
+
   checkLater(scope, () => {
-    const { length } = content().replace(TOKEN, TYPICAL_REFERENCE);
+    const compressed = gzipSync(withTypicalValues(shareText())).toString("base64");
+    const length = contentWith('""').length + Math.ceil(compressed.length * GZIP_MARGIN);
     const what = `the team's share and its program must fit into the ${MAX_DOCUMENT_BYTES} bytes of a document`;
     const fix = "use wildcards in hosts, or fewer secrets and task roles";
     return { errors: length > MAX_DOCUMENT_BYTES ? [{ what, got: length, fix }] : [] };
@@ -60,6 +69,14 @@ export function createTeamDocument(scope: Construct, { name, python, tags, share
     tags,
     lifecycle: { replaceTriggeredBy: [terraformAddress(version)] },
   });
+}
+
+function sha256(text: string): string {
+  return createHash("sha256").update(text).digest("hex");
+}
+
+function withTypicalValues(text: string): string {
+  return text.replace(TOKEN, (token) => sha256(token).slice(0, RANDOM_LENGTH).padStart(REFERENCE_LENGTH, "x"));
 }
 
 function packedProgram(): string {

@@ -63,5 +63,6 @@ def program_input(share, asked):
             addresses={asked["id"]: asked.get("addresses", [])},
             autoscaled=[asked["id"]] if asked.get("autoscaled") else [],
             isOfTeam=True,
+            mayRefuseMarathon=share.get("mayRefuseMarathon", False),
         )
     return built

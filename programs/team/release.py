@@ -1,7 +1,10 @@
 """The fixed program of a team's document. Its input has the platform's `share`, and the team's untrusted `request`."""
 
+import base64
+import json
 import os
 import sys
+import zlib
 
 from programs.api.aliases import Json
 from programs.api.deploy import deploy
@@ -61,7 +64,10 @@ def carry_out(share, asked):
 def serve_team():
     # type: () -> None
     given = read_input()
-    carry_out(given["share"], accepted_request(given["share"], given["request"]))
+    share = given["share"]
+    if is_text(share):
+        share = json.loads(zlib.decompress(base64.b64decode(share), 16 + zlib.MAX_WBITS).decode("utf-8"))
+    carry_out(share, accepted_request(share, given["request"]))
 
 
 if __name__ == "__main__":

@@ -53,18 +53,7 @@ const NOT_INPUT: Readonly<Record<string, readonly string[]>> = {
   // It builds the input of the deploying programs from the encoded request.
   "team.release": [
     ...["addresses", "again", "autoscaled", "definition", "dependents", "destroys", "force", "id", "ifLeft", "isOfTeam", "job"],
-    ...[
-      "keepsSchedule",
-      "kind",
-      "maxSeconds",
-      "mayRefuseMarathon",
-      "merges",
-      "path",
-      "rollback",
-      "schedule",
-      "seconds",
-      "stopCurrentJobRuns",
-    ],
+    ...["keepsSchedule", "kind", "maxSeconds", "merges", "path", "rollback", "schedule", "seconds", "stopCurrentJobRuns"],
   ],
   // The variable has a quota of Mesos, the settings of zoo.cfg, or the input of the health program.
   "cli.adopt.machine": ["role"],

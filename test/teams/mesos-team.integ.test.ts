@@ -114,7 +114,7 @@ test("a share must leave out the platform's definitions, name its Traefik, and f
   const { stack, cluster, addTeam } = clusterForTeams();
   addTeam("Shop");
   addTeam("Blog", { traefik: undefined });
-  addTeam("Large", { hosts: Array.from({ length: 2000 }, (_, index) => `host-${index}.large.corp`) });
+  addTeam("Large", { hosts: Array.from({ length: 5000 }, (_, index) => `host-${index}.large.corp`) });
   cluster.addApplication("Db", { id: "/shop/db", image: "a:1" });
   cluster.addApplication("ShopApi", { image: "a:1", port: 80 });
   cluster.addJob("Report", { id: "blog.report", image: "a:1" });
@@ -127,6 +127,18 @@ test("a share must leave out the platform's definitions, name its Traefik, and f
       "must fit into",
     ].map((text) => expect.stringContaining(text)),
   );
+});
+
+test("a share with 40 task roles and 400 hosts fits into its document, because Terraform compresses it", () => {
+  const { stack, addTeam } = clusterForTeams();
+  const roles = addTeam("Shop", SHOP);
+  Array.from({ length: 40 }, (_, index) => roles.addTaskRole(`role-${index}`));
+  addTeam("Blog", { hosts: Array.from({ length: 400 }, (_, index) => `customer-${index * 7919}.blogs.corp.example.org`) });
+
+  for (const { content } of Object.values(Synthesized.of(stack).resources("aws_ssm_document"))) {
+    expect(content).toMatch(/base64gzip\(terraform_data\.\w+_team-share_\w+\.triggers_replace\.share\)/);
+  }
+  expect(stack.node.findAll().flatMap(({ node }) => node.validate())).toEqual([]);
 });
 
 test("a team requires Systems Manager", () => {

@@ -19,7 +19,8 @@ export const RESERVED_VARIABLES = [
 
 /** The input of `programs/team/release.py`. */
 export interface TeamInput {
-  readonly share: TeamShare;
+  /** If the document would be too large, its JSON after gzip and base64. */
+  readonly share: TeamShare | string;
   /** A `TeamRequest` after gzip and base64. Systems Manager inserts it. */
   readonly request: string;
 }
@@ -41,6 +42,8 @@ export interface TeamShare {
   readonly dockerParameters: readonly object[];
   /** Whether applications spread over zones. */
   readonly spreads: boolean;
+  /** As in the input of a release. */
+  readonly mayRefuseMarathon?: boolean;
   readonly marathon: SharedFramework & { readonly decided: readonly string[] };
   readonly metronome?: SharedFramework;
 }

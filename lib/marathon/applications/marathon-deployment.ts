@@ -17,6 +17,7 @@ import { dataWarnings } from "../volumes/data-warnings";
 import { comparison } from "./application-catalogue";
 import { ApplicationModel } from "./application-model";
 import { definitionInput, DefinitionKind, inOrderOfIds, NOUNS } from "./definition-input";
+import { hasForeignFirewall } from "./foreign-firewall";
 import { checkWorkload, requirementsWithRoles } from "./placement/workload-checks";
 import { addUrlsToOutput, listedUrlsOf } from "./routes/application-urls";
 import { dcosAddressWarning } from "./routes/dcos-addresses";
@@ -130,12 +131,6 @@ function defaultTimeouts(parts: DeploymentDefinition["parts"]): Timeouts {
   return { seconds: Math.min(slowest, LONGEST_DEFAULT_SECONDS), maxSeconds: Math.min(total, LONGEST_DEFAULT_SECONDS) };
 }
 
-/** Whether an agent can have a firewall that the library does not know. */
-function hasForeignFirewall({ masters }: MarathonApi): boolean {
-  const pools = masters._pools.all;
-  return pools.length === 0 || pools.some(({ _facts }) => _facts?.isOnExistingHosts ?? true);
-}
-
 /** An application, a group, or a pod as Marathon reads it. */
 export interface DeploymentDefinition {
   readonly kind: DefinitionKind;
@@ -217,7 +212,7 @@ export function deploy(
       ...definitionInput(kind, definition, rules, version),
       addresses: addresses(),
       ...(scaled.length > 0 && { autoscaled: scaled }),
-      ...(hasForeignFirewall(api) && { mayRefuseMarathon: true }),
+      ...(hasForeignFirewall(api.masters) && { mayRefuseMarathon: true }),
       ...(rollsBack === true && { rollback: true }),
     }),
     described: () => ({ definition: kind === "groups" ? inOrderOfIds(definition) : definition, autoscaled: scaled }),

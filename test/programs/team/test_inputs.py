@@ -20,12 +20,16 @@ class Inputs(ProgramCase):
             "addresses": {"/shop/api": ["https://shop.corp"]},
             "autoscaled": ["/shop/api"],
             "isOfTeam": True,
+            "mayRefuseMarathon": False,
         }
         self.assertEqual(program_input(SHARE, request), {**copied, **MARATHON, **added})
 
     def test_a_release_has_no_addresses_and_no_autoscaler_by_default(self):
         built = program_input(SHARE, application_request())
         self.assertEqual((built["addresses"], built["autoscaled"]), ({"/shop/api": []}, []))
+
+    def test_a_release_learns_of_a_firewall_that_may_refuse_marathon(self):
+        self.assertTrue(program_input({**SHARE, "mayRefuseMarathon": True}, application_request())["mayRefuseMarathon"])
 
     def test_a_job_gets_its_schedule_and_the_client_of_metronome(self):
         own = {"attribute": "zone", "operator": "IS", "value": "a"}

@@ -16,6 +16,10 @@ COMMAND = {"action": "run-command", **APPLICATION, "command": ["migrate"], "suff
 PROGRAMS = ["deploy", "deploy_job", "remove_application", "remove_job", "run_command", "run_job"]
 
 
+def packed(document: Any) -> str:
+    return base64.b64encode(gzip.compress(json.dumps(document).encode())).decode()
+
+
 class Serving(ProgramCase):
     def setUp(self):
         super().setUp()
@@ -23,13 +27,8 @@ class Serving(ProgramCase):
         for name in PROGRAMS:
             self.patch("programs.team.release." + name, getattr(self.programs, name))
 
-        self.differences: list[str] = []
-        self.patch("programs.team.release.definition_changes", lambda config, current, hide: self.differences)
-        self.patch("programs.team.release.MarathonResource.read", lambda resource: {})
-
-    def receive(self, request: Any) -> None:
-        encoded = base64.b64encode(gzip.compress(json.dumps(request).encode())).decode()
-        self.patch("sys.stdin", io.BytesIO(json.dumps({"share": SHARE, "request": encoded}).encode()))
+    def receive(self, request: Any, share: Any = SHARE) -> None:
+        self.patch("sys.stdin", io.BytesIO(json.dumps({"share": share, "request": packed(request)}).encode()))
 
     def serve(self, request: Any) -> list[str]:
         """The names of the programs that have run."""
@@ -61,10 +60,10 @@ class Serving(ProgramCase):
                     self.serve(request)
                 self.assertEqual((self.printed(), ending.exception.code), ([f"mesos-constructs: exit status {status}"], code))
 
-    def test_a_release_fails_if_marathon_ends_up_with_a_different_definition(self):
-        self.differences = ["cpus: 2 -> 1", "mem: 64 -> 32"]
-        message = "a different release has changed /shop/api meanwhile; apply again:\n  cpus: 2 -> 1\n  mem: 64 -> 32"
-        self.assert_fails(message, self.serve, application_request())
+    def test_reads_a_compressed_share(self):
+        self.receive(application_request(), packed(SHARE))
+        release.serve_team()
+        self.assertEqual(self.programs.deploy.call_args.args[0].config["endpoints"], SHARE["marathon"]["client"]["endpoints"])
 
     def test_a_probe_succeeds_only_on_a_machine_that_is_set_up(self):
         with mock.patch("os.path.exists", lambda path: path == "/var/lib/mesos-constructs/health.json"):

@@ -10,7 +10,7 @@ ASKED = {"id": "/shop/api", "suffix": "0123abcd", "command": ["migrate"]}
 RUN = "/shop/run-0123abcd"
 APPLICATION = {"id": "/shop/api", "container": container(), "constraints": [POOL]}
 
-STATUS = "?embed=app.counts&embed=app.deployments&embed=app.lastTaskFailure&embed=app.taskStats"
+STATUS = "?embed=app.counts&embed=app.deployments&embed=app.lastTaskFailure&embed=app.tasks"
 READ_APPLICATION, FIND_RUN = "GET /v2/apps/shop/api" + STATUS, f"GET /v2/apps{RUN}{STATUS}"
 POLL_RUN = f"GET /v2/apps{RUN}?embed=app.tasks&embed=app.lastTaskFailure"
 START_RUN, REMOVE_RUN = "POST /v2/apps", f"DELETE /v2/apps{RUN}?force=true"
