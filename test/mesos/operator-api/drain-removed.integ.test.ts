@@ -31,10 +31,15 @@ test("drains the machines that a removed pool launches during its drain", () => 
 test.each([
   ["SIZE=2 DESTROY_FILE=/nowhere drain_smaller_pool", "master 2"],
   ["ID=1 DESTROY_FILE=/nowhere drain_removed_agents", "master"],
-])("%s passes only host names as accepted losses", (call, start) => {
-  const script = [DRAIN_REMOVED, 'call_remote() { master "$@"; }', "MESOS_CONSTRUCTS_ACCEPT_LOSS='a-1, b.internal * c;d'", call];
+])("%s passes only plain names as accepted losses", (call, start) => {
+  const script = [
+    DRAIN_REMOVED,
+    'call_remote() { master "$@"; }',
+    "MESOS_CONSTRUCTS_ACCEPT_LOSS='a-1, b.internal * c;d,s_1/A%20B'",
+    call,
+  ];
   const { calls } = runWithFakes(script.join("\n"), { commands: { master: "" }, real: ["find", "grep", "sed", "tr"] });
-  expect(calls).toEqual([`${start} accept=a-1 accept=b.internal`]);
+  expect(calls).toEqual([`${start} accept=a-1 accept=b.internal accept=s_1/A%20B`]);
 });
 
 test.each([
