@@ -61,7 +61,11 @@ function failureOf({ name, awaitsApproval, errors }: StackLog, { status, isInter
   ];
 }
 
-function nextSteps(stacks: readonly StackLog[], log: DeploymentLog, { status, isInterrupted, isTeam, options }: Ending): string[] {
+function nextSteps(
+  stacks: readonly StackLog[],
+  log: DeploymentLog,
+  { status, isInterrupted, isTeam, options }: Ending,
+): string[] {
   const command = (...words: string[]) => [COMMAND, ...words, ...folderArgs(options).map(shellQuote)].join(" ");
   const deployWith = (option: string) => [DEPLOY, "--", ...options.args.map(shellQuote), option].join(" ");
   if (log.isComplete && (status === 0 || isInterrupted)) {

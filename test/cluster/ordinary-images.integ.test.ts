@@ -15,6 +15,7 @@ const server = (listen: string) => `exec node -e 'http.createServer((_, response
 const IMAGES = {
   "reads-port:1": server("process.env.PORT || 3000"),
   "reads-host:1": server("3000, process.env.HOST"),
+  "local-only:1": server(`3000, "127.0.0.1"`),
   "worker:good": "exec sleep 600",
   "worker:crashes": "sleep 5; exit 3",
   "worker:exits": "sleep 5",
@@ -57,6 +58,11 @@ describeUnless(process.getuid?.() === 0 ? [] : ["root"], "an image that knows no
     ["Command", { image: "any:1", cmd: `${server("process.argv[1]")} $PORT0` }],
   ])("listens on its port (%s)", async (name, options) => {
     expect(await release(name, { ...WEB, ...options })).toMatchObject({ status: 0, stderr: "" });
+  });
+
+  test.concurrent("fails its release if it listens only on 127.0.0.1", async () => {
+    const cause = expect.stringContaining("listens only on 127.0.0.1");
+    expect(await release("Local", { ...WEB, image: "local-only:1" })).toMatchObject({ status: 1, stderr: cause });
   });
 
   test.concurrent.each([

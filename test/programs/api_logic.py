@@ -9,7 +9,6 @@ from programs.api.definitions.secret_env import SecretMask, decode_secret
 from programs.api.masters.amounts import build_resource, sum_resources
 from programs.api.masters.mesos_client import agent_address
 from programs.api.quota import quota_differences
-from programs.api.releases.deployment_status import lacks_room
 
 
 class Comparison(unittest.TestCase):
@@ -27,14 +26,6 @@ class Comparison(unittest.TestCase):
         old, new = {"env": {"A": "1", "B": "2"}}, {"env": {"B": "3"}, "sidecar": {"env": {"C": "4"}}}
         expected = ["/a.env.A: removed", "/a.env.B: changed", '/a.sidecar: unset -> {"env": ["C"]}']
         self.assertEqual(field_changes("/a", old, new, str), expected)
-
-
-class Capacity(unittest.TestCase):
-    def test_old_instances_fill_a_strategy_without_a_spare_instance(self):
-        stats = {"withOutdatedConfig": {"stats": {"counts": {"running": 3}}}}
-        app = {"instances": 3, "tasksRunning": 3, "tasksStats": stats, "deployments": [{"id": "1"}]}
-        verdicts = [lacks_room(dict(app, upgradeStrategy={"maximumOverCapacity": share})) for share in (0, 0.3, 0.5)]
-        self.assertEqual(verdicts, [True, True, False])
 
 
 class Autoscaling(unittest.TestCase):

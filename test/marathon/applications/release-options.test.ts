@@ -1,5 +1,12 @@
 import { TerraformOutput, TerraformVariable, Testing } from "cdktf";
-import { ComponentOutputs, MarathonApplication, MarathonGroup, MarathonPod, MesosAgentPool, TraefikDiscovery } from "../../../lib";
+import {
+  ComponentOutputs,
+  MarathonApplication,
+  MarathonGroup,
+  MarathonPod,
+  MesosAgentPool,
+  TraefikDiscovery,
+} from "../../../lib";
 import { Synthesized } from "../../support/cluster";
 import { savedFile } from "../../support/inputs/user-files";
 import { newHosts } from "../../support/stacks/hosts";

@@ -1,13 +1,15 @@
 """Starts the simulated Marathon on loopback, with this process in place of Mesos and Docker. It needs root.
 
 An image is a shell command, from the JSON in the variable `images`. Like a container in a bridge, each task has its own network. Like
-Mesos, the health check enters that network, and connects to the container's port. The program ends with its standard input.
+Mesos, the health check enters that network, and connects to the container's port. The agent's port accepts connections if the
+container's own address does. The program ends with its standard input.
 """
 import json
 import os
 import pathlib
 import runpy
 import select
+import socket
 import subprocess
 import sys
 import threading
@@ -16,13 +18,14 @@ from unittest import mock
 from applications import Applications, task_variables
 
 IMAGES = json.loads(os.environ["images"])
-# An address for documentation, which no task has.
-AGENT = "192.0.2.1"
+AGENT = "127.0.0.2"
+# An address for documentation. It exists only in the network of each task.
+CONTAINER = "192.0.2.2"
 
 
 class Scheduler:
     def __init__(self, applications: Applications, url: str) -> None:
-        self.applications, self.processes = applications, {}
+        self.applications, self.processes, self.listeners = applications, {}, []
         applications.runs_containers = True
         self.info = {"name": "marathon", "hostname": "localhost", "failover_timeout": 0, "user": "root"}
         self.master, self.framework_id = ("localhost", 5050), {"value": "simulated"}
@@ -49,7 +52,7 @@ class Scheduler:
 
     def start(self, app: dict, task: dict) -> None:
         command = app["cmd"] or IMAGES[app["container"]["docker"]["image"]]
-        words = ["unshare", "--net", "--pid", "--kill-child", "sh", "-c", f"ip link set lo up && {command}"]
+        words = ["unshare", "--net", "--pid", "--kill-child", "sh", "-c", f"ip link set lo up && ip address add {CONTAINER} dev lo && {command}"]
         self.processes[task["id"]] = subprocess.Popen(words, env={"PATH": os.environ["PATH"], **task_variables(app, task)})
 
     def status_of(self, task: dict) -> dict:
@@ -60,16 +63,18 @@ class Scheduler:
 
         app = next(each for each in self.applications.histories[task["appId"]] if each["version"] == task["version"])
         passes = not task["healthy"] and any(_passes(app, check, process.pid) for check in app["healthChecks"])
+        if passes and _passes(app, app["healthChecks"][0], process.pid, CONTAINER):
+            self.listeners.append(socket.create_server((AGENT, task["ports"][0])))
         # In the grace period, Mesos reports no failed check.
         return {"state": "TASK_RUNNING", **({"healthy": True} if passes else {})}
 
 
-def _passes(app: dict, check: dict, pid: int) -> bool:
+def _passes(app: dict, check: dict, pid: int, host: str = "127.0.0.1") -> bool:
     network = f"/proc/{pid}/ns/net"
     if os.path.realpath(network).endswith(os.readlink("/proc/self/ns/net")):
         return False
     port = app["container"]["portMappings"][check["portIndex"]]["containerPort"]
-    request = ["curl", "--fail", "--noproxy", "*", f"http://127.0.0.1:{port}{check['path']}"]
+    request = ["curl", "--fail", "--noproxy", "*", f"http://{host}:{port}{check['path']}"]
     return subprocess.run(["nsenter", f"--net={network}", *request], capture_output=True).returncode == 0
 
 
