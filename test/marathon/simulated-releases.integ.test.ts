@@ -2,7 +2,7 @@ import { spawnSync } from "child_process";
 import { join } from "path";
 import { pythonPath } from "../support/programs/pythons";
 
-test("the simulated Marathon kills old instances when it resumes a release", () => {
+test("the simulated Marathon restarts, scales, and resumes releases as the real one does", () => {
   const { status, stderr } = spawnSync(
     pythonPath(),
     ["-B", "-m", "unittest", "discover", "test/marathon", "simulated_releases.py"],

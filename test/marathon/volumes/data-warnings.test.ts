@@ -71,8 +71,8 @@ test.each<Case>([
   ["PGDATA in the sandbox", "postgres:17", [DATA], { env: { PGDATA: "/mnt/mesos/sandbox/data" } }],
   ["a variable in Docker's parameters", "postgres", [DATA], parameter("env", "PGDATA=/mnt/mesos/sandbox/data/db")],
   ["a relative path without Docker", "postgres:17", [DATA], { type: "MESOS", env: { PGDATA: "data" } }],
-  ["a command with the sandbox", "own/db", [DATA], { cmd: 'db --dir="${MESOS_SANDBOX}/data"' }],
-  ["a command that enters the sandbox", "own/db", [DATA], { cmd: "cd $MESOS_SANDBOX && db data" }],
+  ["a command with the sandbox", "own/db", [DATA], { cmd: 'exec db --dir="${MESOS_SANDBOX}/data"' }],
+  ["a command that enters the sandbox", "own/db", [DATA], { cmd: "cd $MESOS_SANDBOX && exec db data" }],
   ["PostgreSQL 18 with its folder", "postgres:18", [WHOLE_DISK, mapped("/var/lib/postgresql")], {}],
   ["a subfolder of a disk", "mysql:5.7", [WHOLE_DISK, mapped("/var/lib/mysql", "data/db")], {}],
   ["PGDATA below the top of a disk", "postgres:17", [WHOLE_DISK, mapped(POSTGRES)], { env: { PGDATA: `${POSTGRES}/db` } }],
@@ -82,7 +82,7 @@ test.each<Case>([
   ["a folder of the machine that a persistent volume pins", "mongo", [ON_HOST, DATA, mapped("/logs")], {}],
   ["a different vendor's image in a registry", "registry.example.com/bitnami/mysql", [], {}],
   ["a volume of Docker", "mongo", [], parameter("mount", "source=db,target=/data/db")],
-  ["a client", "postgres:17", [], { cmd: "psql -f report.sql" }],
+  ["a client", "postgres:17", [], { cmd: "exec psql -f report.sql" }],
   ["a different vendor's image", "bitnami/mysql", [], {}],
 ])("accepts %s", (_, image, volumes, fields) => {
   expect(warningsOf(image, volumes, fields)).toBe("");
