@@ -9,7 +9,7 @@ import { Options } from "./options";
  * cdktf exits with 0 after a dismissed plan, and repaints the screen, so its output cannot be read. But its file of outputs lists only
  * deployed stacks. A stack without outputs is never listed, so it passes.
  *
- * @param deploy runs `cdktf deploy` with further arguments, and returns its exit status
+ * @param deploy runs the CDK's deployment with further arguments, and returns its exit status
  */
 export async function withApprovals(
   { output, outputsFile, args }: Options,

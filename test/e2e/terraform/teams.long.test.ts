@@ -1,3 +1,4 @@
+import { gunzipSync } from "node:zlib";
 import { Testing } from "cdktf";
 import { reviewOf, risksOf } from "../../../cli/commands/review/review";
 import { MesosCluster, MesosTeam } from "../../../lib";
@@ -11,10 +12,11 @@ import { read } from "../../support/manual";
 import { clusterForRoles } from "../../support/stacks/task-roles";
 import { AppliedExample, synthesized } from "./applied-example";
 
-function platform(parameterPaths: string[]) {
+function platform(parameterPaths: string[], roles = ["api"]) {
   const { stack, marathon, addPool } = clusterForRoles({ tags: { owner: "platform" } }, { taskLogs: {} });
   addPool("Agents", { size: 1 });
-  new MesosTeam(stack, "Shop", { clusterName: "prod", marathon, secrets: { parameterPaths } }).addTaskRole("api");
+  const team = new MesosTeam(stack, "Shop", { clusterName: "prod", marathon, secrets: { parameterPaths } });
+  roles.forEach((name) => team.addTaskRole(name));
   return stack;
 }
 
@@ -32,6 +34,12 @@ describeWithAws("a platform with a team", (aws) => {
   let terraform: AppliedExample["terraform"];
   const resourcesOf = async (wanted: string) => (await terraform.resources()).filter(({ type }) => type === wanted);
 
+  async function storedShare() {
+    const [{ values }] = await resourcesOf("aws_ssm_document");
+    const script = JSON.parse(String(values.content)).mainSteps[0].inputs.runCommand.join("\n");
+    return JSON.parse(script.split(/INPUT'?\n/)[1]).share;
+  }
+
   beforeAll(async () => {
     ({ terraform } = await AppliedExample.start(
       { name: "teams", create: () => platform(["/a", "/b"]) },
@@ -41,9 +49,7 @@ describeWithAws("a platform with a team", (aws) => {
   });
 
   test("stores the share in its document, and then has an empty plan", async () => {
-    const [{ values }] = await resourcesOf("aws_ssm_document");
-    const script = JSON.parse(String(values.content)).mainSteps[0].inputs.runCommand.join("\n");
-    expect(JSON.parse(script.split(/INPUT'?\n/)[1]).share).toMatchObject({
+    expect(await storedShare()).toMatchObject({
       taskRoles: { api: { AWS_CONTAINER_CREDENTIALS_RELATIVE_URI: expect.stringMatching(/^\/arn:.*:role\/mesos-tasks\//) } },
       dockerParameters: expect.arrayContaining([{ key: "log-opt", value: `tag=${STREAM_OF_TASK}` }]),
     });
@@ -78,6 +84,18 @@ describeWithAws("a platform with a team", (aws) => {
     await terraform.apply();
     const values = { latest_version: "1", content: expect.stringContaining(String.raw`[\"/a/\"]`) };
     expect(await resourcesOf("aws_ssm_document")).toMatchObject([{ values }]);
+  });
+
+  test("compresses a share that would not fit, and then has an empty plan", async () => {
+    const stack = platform(["/a"], ["api", ...Array.from({ length: 15 }, (_, index) => `worker-${index}`)]);
+    Testing.synth(stack);
+    terraform.write(stack);
+    await terraform.apply();
+
+    const share = JSON.parse(String(gunzipSync(Buffer.from(await storedShare(), "base64"))));
+    expect(Object.keys(share.taskRoles)).toHaveLength(16);
+    expect(share.taskRoles.api.AWS_CONTAINER_CREDENTIALS_RELATIVE_URI).toMatch(/^\/arn:/);
+    expect(await terraform.plannedChanges()).toEqual([]);
   });
 
   test("has made only calls that the manual's policies allow", async () => {
