@@ -66,6 +66,7 @@ export function settingSteps(stack: PlannedStack, synthesized: StackJson | undef
       .flatMap((resource) => cleanups.get(resource) ?? [])
       .at(0);
   const created = steps.filter(({ isCreated }) => isCreated).map((step) => ({ step, cleanup: cleanupFor(step) }));
+  const dependentJobs = steps.filter((step) => step.isStepNamed("Job_values") && step.triggers.after.get("dependencies").exists);
   const wanted = new Map<string, Wanted>();
   const wantedBy = (block: string) => getOrCreate(wanted, block, () => wantedIn(block, created, synthesized));
 
@@ -75,7 +76,7 @@ export function settingSteps(stack: PlannedStack, synthesized: StackJson | undef
       subject: subjectOf(cleanup),
     })),
     ...created.flatMap(({ step, cleanup }) => {
-      const deployment = deploymentStep(step, cleanup, (cleanup && deployedFor(cleanup)) ?? step);
+      const deployment = deploymentStep(step, cleanup, (cleanup && deployedFor(cleanup)) ?? step, dependentJobs);
       return deployment === undefined ? [] : { ...deployment, subject: subjectOf(cleanup), position: stack.positionOf(step) };
     }),
   ];
@@ -123,6 +124,10 @@ function cleanupKeyIn(triggers: Value): string | undefined {
   return cleanup && `${cleanup.resource} ${cleanup.key}`;
 }
 
+const METRONOME_RESTARTS: Consequence = {
+  text: say`A different job has dependencies, so Metronome's leader can restart. Active runs continue.`,
+};
+
 function withConsequences(first: Phrase, consequences: readonly Consequence[]): Pick<Step, "text" | "risks"> {
   return {
     text: joined([first, ...consequences.map(({ text }) => text)], " "),
@@ -145,7 +150,12 @@ function removalStep({ resource, key, removal }: Cleanup, step: Resource | undef
 }
 
 /** @param previous the step that has deployed the setting, or `step` itself */
-function deploymentStep(step: Resource, cleanup: Cleanup | undefined, previous: Resource): Omit<Step, "position"> | undefined {
+function deploymentStep(
+  step: Resource,
+  cleanup: Cleanup | undefined,
+  previous: Resource,
+  dependentJobs: readonly Resource[],
+): Omit<Step, "position"> | undefined {
   const name = cleanup?.key ?? step.address;
   const isNew = cleanup?.resource.isCreated ?? !step.before.exists;
   const values = { before: isNew ? Value.ABSENT : previous.triggers.before, after: step.triggers.after };
@@ -167,5 +177,10 @@ function deploymentStep(step: Resource, cleanup: Cleanup | undefined, previous: 
   }
   const removal = cleanup && removalIn(cleanup.resource.after);
   const first = isNew ? say`Deploy the new ${name}.` : say`Deploy ${name}.`;
-  return { action: "deploy", ...withConsequences(first, ofChange(removal ?? cleanup?.removal, values, keys)), differences };
+  const restartsMetronome = !isNew && subjectOf(cleanup) === "job" && dependentJobs.some((job) => job !== step);
+  const consequences = [
+    ...ofChange(removal ?? cleanup?.removal, values, keys),
+    ...(restartsMetronome ? [METRONOME_RESTARTS] : []),
+  ];
+  return { action: "deploy", ...withConsequences(first, consequences), differences };
 }
