@@ -21,6 +21,9 @@ test.each([
   "exec serve 2>&1 | tee log",
   "cat jobs | exec serve",
   "exec serve & wait",
+  "exec migrate && serve",
+  "exec cd app; serve",
+  "exec A=b serve",
   "$JAVA_HOME/bin/java -jar shop.jar",
   "serve \\\n  exec now",
 ])("Dash stays with %j", (cmd) => expect(keepsShell(cmd, "python:3.12")).toBe(true));

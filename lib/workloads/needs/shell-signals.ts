@@ -12,12 +12,16 @@ const BEFORE_PROGRAM = /^(?:\s*(?:if|then|else|elif|do|while|until|command|[{!]|
 const REDIRECTION = /\d*[<>]+&?\s*[^\s;&|()]+/g;
 /** A handler of signals, or a command that can hide `exec`, such as a variable or a value that is known after apply. */
 const CAN_HANDLE_SIGNALS = /^(trap|eval|source|\.|\$\w+|\$\{\S*\})(\s|$)/;
+/** `exec` can run neither `cd` nor an assignment. */
+const EXEC_OF_PROGRAM = /^exec\s+(?!cd\s|export\s|\w+=)\S/;
 
 interface Command {
   /** Its words, from the program on. */
   readonly text: string;
   /** Whether it is in a pipeline, or in the background. */
   readonly isForked: boolean;
+  /** Whether a further command needs its success. */
+  readonly isCondition: boolean;
 }
 
 /** Only for the Docker engine. Mesos' own executor sends SIGTERM to all processes of a task. */
@@ -29,7 +33,7 @@ export function shellSignalWarning(subject: string, definition: DefinitionEditor
     : {
         id: "cmd-without-exec",
         what: `cmd of ${subject} leaves a shell as the container's first process, so its program gets no SIGTERM and is killed in each release`,
-        fix: "write exec before the program, outside of a pipeline, or use args",
+        fix: 'write exec directly before the last program, as in "cd app && A=1 exec serve", or use args',
       };
 }
 
@@ -40,7 +44,7 @@ export function keepsShell(cmd: string, image: string): boolean {
   if (last === undefined || cmd.includes("<<") || commands.some(({ text }) => CAN_HANDLE_SIGNALS.test(text))) {
     return false;
   }
-  const hasExec = commands.some(({ text, isForked }) => /^exec\s+\S/.test(text) && !isForked);
+  const hasExec = commands.some(({ text, isForked, isCondition }) => EXEC_OF_PROGRAM.test(text) && !isForked && !isCondition);
   const isReplaced = WITHOUT_DASH.test(image) && !last.isForked && !/^(done|wait)\b/.test(last.text);
   return !hasExec && !isReplaced;
 }
@@ -54,6 +58,6 @@ function commandsOf(cmd: string): Command[] {
   return parts.flatMap((part, index) => {
     const text = part.replace(BEFORE_PROGRAM, "");
     const isForked = parts[index - 1] === "|" || ["|", "&"].includes(parts[index + 1]);
-    return index % 2 === 1 || text === "" ? [] : { text, isForked };
+    return index % 2 === 1 || text === "" ? [] : { text, isForked, isCondition: parts[index + 1] === "&&" };
   });
 }
