@@ -28,6 +28,7 @@ const SHOP = {
   image: "123456789012.dkr.ecr.eu-west-1.amazonaws.com/sdks:python",
   cmd: `exec python3 -c ${shellQuote(SERVER)}`,
   port: 8000,
+  instances: 2,
   healthCheckPath: "/",
   routes: [{ internetFacing: true }],
   container: { volumes: [{ hostPath: "/tmp/flags", containerPath: "/flags", mode: "RO" }] },
