@@ -142,7 +142,8 @@ cluster.addApplication("Shop", ${JSON.stringify({ ...SHOP, ...changes })});`;
     const { status: exitStatus, output } = await deployment;
     expect(exitStatus).toBe(1);
     expect(output).toMatch(/\| cannot reach the database[^]*rolled back \/shop .* which is healthy/);
-    expect(await containers()).toEqual(before);
+    // The rollback briefly starts one more, which takes three seconds to stop.
+    await eventually(30, async () => expect(await containers()).toEqual(before));
     expect(await status()).toMatch(/\/shop +2 of 2/);
   });
 
