@@ -21,11 +21,16 @@ export function refuseEmptyTags(needs: TaskNeeds, property: string): void {
     if (references !== null) {
       const hasTag = `!can(regex(${JSON.stringify(EMPTY_TAG.source)}, ${quotedTemplate(image)}))`;
       // The message has no value, because Terraform would omit it for a sensitive one.
-      const sources = lazyValue((context) => escapeTemplate(String(context.resolve(protectLazyText(references.join(" or "))))));
+      const sources = lazyValue((context) => sourceName(String(context.resolve(protectLazyText(references.join(" or "))))));
       needs.require({
         condition: `\${${hasTag} || ${NEVER}}`,
         errorMessage: `${escapeTemplate(`[${scope.node.path}] ${what}`)}, got one from ${Token.asString(sources)}; ${fix}.`,
       });
     }
   }
+}
+
+/** A lazy value can resolve to plain text, which names nothing. */
+function sourceName(template: string): string {
+  return /(?<!\$)\$\{/.test(template) ? escapeTemplate(template) : "a lazy value";
 }
