@@ -106,7 +106,7 @@ describeMachines("the README's stack, with real Mesos, Marathon, Metronome, and 
     expect(exitStatus).toBe(1);
     expect(output).not.toContain("UnhandledPromiseRejection");
     expect(output).toMatch(/\/shop: last failure .* exited with status 1\n/);
-    expect(output).toContain("/api: the program must listen on 0.0.0.0:8000, and answer GET /");
+    expect(output).toContain("/api: GET / returns HTTP 404");
     expect(output).toMatch(/\/catalog: .* more than 512 MiB of memory/);
     expect(output).toMatch(/\/worker: last failure .* exited with status 1\n/);
     expect(output).toContain("/typo: the agent cannot pull the image");
