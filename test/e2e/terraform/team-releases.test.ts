@@ -52,7 +52,7 @@ function documentFor(endpoints: Record<"marathon" | "metronome", string>): strin
     .replace(/^\{"share": .*/m, () => `{"share": ${JSON.stringify(local)},`)
     .replace(/(?<=^echo )\S+/m, (packed) => {
       const program = String(gunzipSync(Buffer.from(packed, "base64")));
-      return gzipSync(FAKE_CLOCK + program.replace("/var/lib/mesos-constructs/health.json", "/")).toString("base64");
+      return gzipSync(FAKE_CLOCK + program.replace(/^SIGN_OF_SETUP = .*/m, 'SIGN_OF_SETUP = "/"')).toString("base64");
     });
 }
 
