@@ -19,8 +19,10 @@ class OtherReleases(object):
         # type: (Step, Optional[str], Optional[Json]) -> None
         """`version` is from Marathon's response to the release, and `first` is the first definition that was read after it."""
         self.step = step
+        # A group's own version also changes with other groups, so only its applications count.
+        parts = [part for part in parts_of(step.config, first).values() if not is_one_off(part)] if first else []
+        is_own = first and all(version_digits(part.get("version")) <= version_digits(version) for part in parts)
         # Marathon's plugins and options can make a definition differ from the start.
-        is_own = first is not None and version_digits(first.get("version")) == version_digits(version)
         self.own = self._differences(step.config, first) if is_own else []
 
     def changes(self, current):

@@ -320,7 +320,7 @@ export class FakeMarathon {
     }
     return kind === "pods"
       ? [method === "DELETE" ? 202 : status, content.pods[0], { "Marathon-Deployment-Id": deployment }]
-      : [status, { version: "2020-01-01T00:00:00.000Z", deploymentId: deployment }];
+      : [status, { version: versionTime(this.lastVersion), deploymentId: deployment }];
   }
 
   /** Requires explicit query parameters, because DELETE forces by default and PUT merges by default. */

@@ -82,6 +82,14 @@ class Deploying(ProgramCase):
         self.assertEqual(others.changes(with_added(labels={"mesos-constructs.run": "true"})), [])
         self.assertEqual(others.changes(with_added()), ["removing /shop/added"])
 
+    def test_a_later_version_of_the_group_alone_is_no_release(self):
+        step = new_step(id="/shop", definition={"id": "/shop", "apps": [{"id": "/shop/web"}]}, comparison={"cmd": None}, decided={})
+        step.config["kind"] = "groups"
+        first = {"id": "/shop", "version": LATER, "apps": [{"id": "/shop/web", "cmd": "of a plugin", "version": NEW}]}
+
+        self.assertEqual(OtherReleases(step, NEW, first).changes(first), [])
+        self.assertNotEqual(OtherReleases(step, OLD, first).changes(first), [])
+
 
 class Stuck(ProgramCase):
     def test_a_deployment_is_stuck_when_a_release_would_have_given_up(self):
