@@ -67,7 +67,8 @@ const MIDDLEWARES: Entry[][] = [
   ],
   [
     ["retry.attempts", ["3"], ["0", "-1"]],
-    ["retry.initialinterval", ...TIMES],
+    // Traefik really waits this long for an application that it cannot serve.
+    ["retry.initialinterval", ["10ms", "0m20ms", "0", "0.01s"], TIMES[1]],
   ],
   [
     ["redirectscheme.scheme", ["https"], [""]],
