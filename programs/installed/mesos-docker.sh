@@ -1,5 +1,5 @@
 # The Docker client of the agent, which calls it as `-H SOCKET COMMAND ...`. It keeps tasks from filling the disks with output and images,
-# and evens out changes of newer engines.
+# evens out changes of newer engines, and gives a team's variables their own names.
 # Unlike settings in daemon.json, this needs no restart of Docker, and leaves that file to its owner.
 
 pulled=/var/lib/mesos-docker
@@ -12,12 +12,34 @@ case $3 in
     shift 3
     driver=$(engine info 2> /dev/null | sed -n 's/^ *Logging Driver: //p')
     grep -qs max-size /etc/docker/daemon.json && driver=
+    # Mesos passes the variables, --name NAME, the task's parameters, the image, and the container's arguments, in this order.
+    prefix= part=variables
     for option; do
-      case $option in
-        --log-driver=json-file) [ "$driver" ] && driver=json-file ;;
-        --log-driver=* | --log-opt=max-size=*) driver= ;;
+      case $part:$option in
+        variables:--name) part=name ;;
+        variables:*) ;;
+        name:*) part=parameters ;;
+        *:--variable-prefix=*) prefix=${option#*=} ;;
+        *:--log-driver=json-file) [ "$driver" ] && driver=json-file ;;
+        *:--log-driver=* | *:--log-opt=max-size=*) driver= ;;
+        *:-*) ;;
+        *) break ;;
       esac
     done
+    # Mesos also gives a task's variables to programs on the agent, so those of a team have a prefix. Docker refuses its parameter.
+    if [ "$prefix" ]; then
+      part=variables
+      for option; do
+        shift
+        case $part:$option in
+          variables:-e) part=variable ;;
+          variable:*) part=variables option=${option#"$prefix"} ;;
+          variables:--name) part=parameters ;;
+          parameters:--variable-prefix=*) part=rest && continue ;;
+        esac
+        set -- "$@" "$option"
+      done
+    fi
     [ "$driver" = json-file ] && set -- --log-opt=max-size=10m --log-opt=max-file=3 "$@"
     # Containers inherit the limit of containerd's unit, which is 1,024 since 2.1.5. The task's own option comes later, so it wins.
     unit=$(systemctl show -p LimitNOFILE -p LimitNOFILESoft -p ActiveState containerd 2> /dev/null)

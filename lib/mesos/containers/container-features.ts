@@ -13,10 +13,10 @@ import { defaultContainerVolumesFeature } from "./default-container-volumes";
 import { dockerFeature } from "./docker-feature";
 import { dockerRegistriesFeature } from "./docker-registries";
 import { ecrLoginFeature } from "./ecr-login";
+import { launcherDirectoryFeature } from "./launcher-directory";
 import { ContainerDiskQuota, ImageProvider, MesosContainersProps } from "./mesos-containers-props";
 import { nvidiaGpusFeature } from "./nvidia-gpus";
 import { portMappingFeature } from "./port-mapping";
-import { visibleLimitsFeature } from "./visible-limits";
 
 /** Properties for containers, and other properties that affect them. */
 export interface ContainerSettings extends MesosContainersProps {
@@ -45,7 +45,7 @@ export function containerFeatures(context: FeatureContext, settings: ContainerSe
   }
   const isolation = [...(flags.isolation ?? []), ...(isolators ?? [])];
   return [
-    visibleLimitsFeature(context, flags),
+    launcherDirectoryFeature(context, settings),
     isolators && { property: "isolators", isolators },
     containerDiskQuota && diskQuotaFeature(containerDiskQuota),
     dockerFeature(context, settings),

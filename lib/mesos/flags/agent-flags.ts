@@ -1128,7 +1128,7 @@ export interface MesosAgentFlags {
    *
    * Flag `--launcher_dir`.
    *
-   * @default - on cgroup version 2, links to Mesos' programs, and a script that shows tasks their limits
+   * @default - on cgroup version 2 and with Docker, links to Mesos' programs, and scripts that run before some of them
    */
   readonly launcherDir?: string;
 

@@ -37,7 +37,8 @@ def failure_advice(app, failure):
         return ["the agent cannot pull the image; check its name and tag, and the pool's access to the registry"]
     if KILLED.search(message) and "mem" in app:
         return ["the instance was killed, probably because it needs more than %d MiB of memory; raise mem" % app["mem"]]
-    if port_mappings(app) and re.search(r"\$\{?HOST\b", app.get("cmd") or "") and "HOST" not in (app.get("env") or {}):
+    sets_host = {"HOST", "team_HOST"}.intersection(app.get("env") or {})
+    if port_mappings(app) and re.search(r"\$\{?HOST\b", app.get("cmd") or "") and not sets_host:
         return ["$HOST in cmd is the agent's name; if the program listens on it, set HOST to 0.0.0.0 in env"]
     return []
 
@@ -65,15 +66,6 @@ def describe_answer(check, answer):
     return "the port of the health check refuses connections" if answer.is_refused else ""
 
 
-def has_proxy_for_checks(app):
-    # type: (Json) -> bool
-    """Mesos runs curl with the task's variables. curl ignores HTTP_PROXY in upper case."""
-    env = app.get("env") or {}
-    exceptions = "%s" % (env.get("no_proxy") or env.get("NO_PROXY"))
-    is_exempt = exceptions == "*" or "127.0.0." in exceptions
-    return not is_exempt and any(env.get(name) for name in ("http_proxy", "all_proxy", "ALL_PROXY"))
-
-
 def health_advice(app, answer, has_fixed_timeout):
     # type: (Json, Optional[CheckAnswer], bool) -> List[str]
     """For instances that run, but do not pass their check. Without an answer in HTTP, this is a guess."""
@@ -83,8 +75,6 @@ def health_advice(app, answer, has_fixed_timeout):
 
     slow = "if it only starts slowly, raise gracePeriod in healthChecks" + (", and timeout" if has_fixed_timeout else "")
     is_by_mesos = check.get("protocol", "").startswith("MESOS_")
-    if check.get("protocol") == "MESOS_HTTP" and has_proxy_for_checks(app):
-        return ["Mesos sends the check to the proxy in env; add 127.0.0.1 to no_proxy"]
     if 300 <= status < 400 and is_by_mesos:
         return ["Mesos follows the redirect; let the check's path answer without one, also over plain HTTP"]
     if status in (400, 421) and is_by_mesos:

@@ -77,14 +77,21 @@ describe("a task's output", () => {
 
   test("is limited in Docker's JSON log", () => {
     expect(started("nginx")).toBe(`run ${LIMITS} nginx`);
-    expect(started("--log-driver=json-file nginx", "journald")).toBe(`run ${LIMITS} --log-driver=json-file nginx`);
+    expect(started("--name c --log-driver=json-file nginx", "journald")).toBe(
+      `run ${LIMITS} --name c --log-driver=json-file nginx`,
+    );
+  });
+
+  test("stays limited if the container's own arguments look like options", () => {
+    const options = "--name c nginx --log-driver=none";
+    expect(started(options)).toBe(`run ${LIMITS} ${options}`);
   });
 
   test.each([
     ["the engine's driver", "nginx", "journald", "{}"],
     ["the engine's limit", "nginx", "json-file", '{"log-opts": {"max-size": "1g"}}'],
-    ["the task's driver", "--log-driver=awslogs nginx", "json-file", "{}"],
-    ["the task's limit", "--log-opt=max-size=1g --log-driver=json-file nginx", "json-file", "{}"],
+    ["the task's driver", "--name c --log-driver=awslogs nginx", "json-file", "{}"],
+    ["the task's limit", "--name c --log-opt=max-size=1g --log-driver=json-file nginx", "json-file", "{}"],
   ])("keeps %s", (_, options, driver, daemonJson) => {
     expect(started(options, driver, daemonJson)).toBe(`run ${options}`);
   });
@@ -106,6 +113,23 @@ describe("a task's output", () => {
       const kept = readFileSync(stdout);
       expect([kept.length, kept.indexOf("x")]).toEqual([50_001_000, lost]);
     });
+  });
+});
+
+describe("a task's variables", () => {
+  const started = (options: string) =>
+    inFolder((folder) => client(folder, `run ${options}`, { driver: "journald" }).calls.at(-1));
+
+  test("lose the prefix that its parameter names, and nothing else changes", () => {
+    const rest = "shop -e team_A=1 --variable-prefix=team_";
+    expect(
+      started(`-e PORT=31000 -e team_PORT=80 -e team_team_A=-e -v team_:/a --name c --variable-prefix=team_ --init ${rest}`),
+    ).toBe(`run -e PORT=31000 -e PORT=80 -e team_A=-e -v team_:/a --name c --init ${rest}`);
+  });
+
+  test("keep their names without that parameter", () => {
+    const options = "-e team_A=1 --name c shop --variable-prefix=team_";
+    expect(started(options)).toBe(`run ${options}`);
   });
 });
 

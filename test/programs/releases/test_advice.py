@@ -81,8 +81,8 @@ class HealthAdvice(ProgramCase):
         for app in ({}, {"healthChecks": POD_CHECKS}, {"healthChecks": [{"protocol": "COMMAND"}]}):
             self.assertEqual(health_advice(app, None, True), [])
 
-    def advice(self, answer, env, protocol="MESOS_HTTP"):
-        return health_advice({"healthChecks": [{"protocol": protocol}], "env": env}, answer, False)[0]
+    def advice(self, answer, protocol="MESOS_HTTP"):
+        return health_advice({"healthChecks": [{"protocol": protocol}]}, answer, False)[0]
 
     def test_an_answer_replaces_the_guess(self):
         login, slow = "choose a path for the check that exists, and needs no login", "if it only starts slowly, raise gracePeriod in healthChecks"
@@ -90,27 +90,14 @@ class HealthAdvice(ProgramCase):
         self.assert_results(
             self.advice,
             [
-                (CheckAnswer(status=300), {}, "Mesos follows the redirect; let the check's path answer without one, also over plain HTTP"),
-                (CheckAnswer(status=400), {}, host),
-                (CheckAnswer(status=421), {}, host),
-                (CheckAnswer(status=400), {}, "HTTP", login),
-                (CheckAnswer(status=404), {}, login),
-                (CheckAnswer(status=500), {}, slow),
-                (CheckAnswer(True, 200), {}, "it answers other machines, but Mesos checks it at 127.0.0.1; let it listen on 0.0.0.0"),
-                (CheckAnswer(is_refused=True), {}, "the program must listen on 0.0.0.0:$PORT0, and answer GET /"),
-            ],
-        )
-
-    def test_names_a_proxy_that_curl_would_use(self):
-        proxy = "http://proxy.invalid"
-        self.assert_results(
-            lambda env: "no_proxy" in self.advice(CheckAnswer(True, 200), env),
-            [
-                ({"http_proxy": proxy}, True),
-                ({"ALL_PROXY": proxy, "no_proxy": "localhost"}, True),
-                ({"HTTP_PROXY": proxy, "https_proxy": proxy}, False),
-                ({"http_proxy": proxy, "NO_PROXY": "localhost,127.0.0.1"}, False),
-                ({"http_proxy": proxy, "no_proxy": "*"}, False),
+                (CheckAnswer(status=300), "Mesos follows the redirect; let the check's path answer without one, also over plain HTTP"),
+                (CheckAnswer(status=400), host),
+                (CheckAnswer(status=421), host),
+                (CheckAnswer(status=400), "HTTP", login),
+                (CheckAnswer(status=404), login),
+                (CheckAnswer(status=500), slow),
+                (CheckAnswer(True, 200), "it answers other machines, but Mesos checks it at 127.0.0.1; let it listen on 0.0.0.0"),
+                (CheckAnswer(is_refused=True), "the program must listen on 0.0.0.0:$PORT0, and answer GET /"),
             ],
         )
 
