@@ -40,14 +40,16 @@ export function mebibytes(min = 0): ValueType {
 }
 
 /** A `Duration` of whole seconds. */
-export function seconds(min = 0): ValueType {
-  const amount = `whole seconds${min === 0 ? "" : `, at least ${min}`}`;
+export function seconds(min = 0, max = Infinity): ValueType {
+  const range = max === Infinity ? `, at least ${min}` : `, from ${min} to ${max}`;
+  const amount = `whole seconds${min === 0 && max === Infinity ? "" : range}`;
   const example = Math.max(min, 30);
   return {
     description: `a Duration of ${amount}`,
     example: `Duration.seconds(${example})`,
     inJson: { description: `a number of ${amount}`, example },
-    accepts: (value) => value instanceof Duration && Number.isInteger(value.toSeconds()) && value.toSeconds() >= min,
+    accepts: (value) =>
+      value instanceof Duration && Number.isInteger(value.toSeconds()) && value.toSeconds() >= min && value.toSeconds() <= max,
   };
 }
 

@@ -4,7 +4,10 @@ import { MetronomeService } from "../metronome";
 import { TraefikDiscovery } from "../traefik";
 import { AllowedSecrets } from "../workloads/secrets/allowed-secrets";
 
-/** The share of a team. A smaller share applies to later releases, and does not stop what already runs. */
+/**
+ * The share of a team. A change reaches its applications and jobs with the team's next deployment. Only a removed role, repository, or
+ * connection ends at once, including for running tasks.
+ */
 export interface MesosTeamOptions {
   /**
    * Name of the team: up to 32 lowercase letters, digits, and dashes. The team `shop` owns the applications below `/shop/`, the jobs that
@@ -50,6 +53,14 @@ export interface MesosTeamOptions {
    * @default - all pools with Docker that are not dedicated
    */
   readonly pool?: IMesosAgentPool;
+
+  /**
+   * The pools that ran its tasks before `pool` changed. They keep the team's roles, images, and connections, but get no new release. Remove
+   * this property after the team has deployed each of its stacks, which moves its applications and jobs.
+   *
+   * @default - none, and a plan that takes a pool from the team fails
+   */
+  readonly formerPools?: IMesosAgentPool[];
 }
 
 /** Properties of a team. */

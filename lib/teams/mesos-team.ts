@@ -1,17 +1,18 @@
 import { Construct } from "constructs";
 import { PublishedTeam, teamDocumentName, teamParameterName } from "../contracts/teams/published";
-import { RESERVED_VARIABLES, TeamShare } from "../contracts/teams/share";
+import { TeamShare } from "../contracts/teams/share";
 import { SsmParameter } from "../core/aws";
 import { CATALOGUE, comparison } from "../marathon/applications/application-catalogue";
 import { hasForeignFirewall } from "../marathon/applications/foreign-firewall";
 import { MarathonApi } from "../marathon/marathon-api";
+import { numberIn } from "../marathon/options/option-rules";
 import { CATALOGUE as JOB_CATALOGUE } from "../metronome/jobs/job-catalogue";
 import { MetronomeApi } from "../metronome/metronome-api";
 import { followDefaultsOf, MachineDefaults } from "../nodes/defaults/machine-defaults";
 import { checkProperties } from "../properties/check-properties";
 import { followNetwork } from "../terraform/aws-provider";
 import { parameterTags } from "../terraform/tags";
-import { referencesInJson, renderTemplate } from "../terraform/template";
+import { lazyTemplate } from "../terraform/template";
 import { privateOrigin } from "../traefik/routes";
 import { TaskConnections } from "../workloads/needs/task-connections";
 import { TaskRole } from "../workloads/needs/task-role";
@@ -20,6 +21,7 @@ import { MesosTeamProps } from "./mesos-team-props";
 import { Shares } from "./share-checks";
 import { createTeamDocument } from "./team-document";
 import { TeamFramework, teamFramework } from "./team-frameworks";
+import { publishedValue } from "./team-parameter";
 import { createTeamPolicy } from "./team-policy";
 import { OwnedNames, resolveShare } from "./team-share";
 import { TeamTasks } from "./team-tasks";
@@ -81,7 +83,7 @@ export class MesosTeam extends Construct {
     const logGroup = masters._taskLogs?.groupOf(this, this.tasks.needs.id).name;
 
     const parameterName = teamParameterName(this.clusterName, this.teamName);
-    const value = renderTemplate(referencesInJson(JSON.stringify(this.published(owned, props, logGroup))));
+    const value = lazyTemplate(() => publishedValue(this.published(owned, props, logGroup), this.shareWith(owned)));
     new SsmParameter(this, "team-parameter", { name: parameterName, type: "String", value, tags });
 
     const machines = props.metronome?.nodes === nodes ? [this.marathon] : frameworks;
@@ -107,14 +109,20 @@ export class MesosTeam extends Construct {
 
   private shareWith(owned: OwnedNames): TeamShare {
     const { marathon, metronome, tasks } = this;
-    const { masters, version, servicePorts, zoneGuard } = marathon.api;
+    const { masters, version, servicePorts, zoneGuard, options } = marathon.api;
+    const maxDeployments = numberIn(options, "maxRunningDeployments");
     return {
       ...owned,
       ...tasks.additions,
-      spreads: zoneGuard?.spreads !== false && tasks.hasSeveralZones,
+      spreads: zoneGuard?.spreads !== false && tasks.pools.hasSeveralZones,
       ...(hasForeignFirewall(masters) && { mayRefuseMarathon: true }),
-      reservedVariables: RESERVED_VARIABLES,
-      marathon: { client: marathon.client, comparison: comparison(version, servicePorts), decided: CATALOGUE.decided({}) },
+      variablePrefix: tasks.pools.variablePrefix,
+      marathon: {
+        client: marathon.client,
+        comparison: comparison(version, servicePorts),
+        decided: CATALOGUE.decided({}),
+        maxDeployments,
+      },
       metronome: metronome && { client: metronome.client, comparison: JOB_CATALOGUE.comparison(metronome.api.version) },
     };
   }

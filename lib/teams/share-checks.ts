@@ -2,10 +2,14 @@ import { Construct } from "constructs";
 import { checkLater } from "../core/check-later";
 import { ConfigurationError, ErrorDetails } from "../core/errors";
 import { WarningDetails } from "../core/warning-ids";
+import { isAcknowledged } from "../core/warnings";
 import { MarathonApi } from "../marathon/marathon-api";
+import { isVersion2 } from "../traefik/daemon/traefik-binary";
 import { PlatformSecrets } from "./covered-secrets";
 import { MesosTeamProps } from "./mesos-team-props";
 import { OwnedNames } from "./team-share";
+
+const SHARED_BACKEND = "team-shares-backend";
 
 /** The teams of one Marathon. It keeps their shares apart from each other, and from the platform's own definitions. */
 export class Shares extends Construct {
@@ -38,7 +42,7 @@ export class Shares extends Construct {
     this.teams.push(owned);
 
     checkLater(team, () => ({
-      errors: [this.idError(owned, props), this.proxyError(props)],
+      errors: [this.idError(owned, props), this.proxyError(props), this.backendError(team, owned, props)],
       warnings: warningsOf(props),
     }));
     checkLater(team, () => (this.platformSecrets ??= new PlatformSecrets(this)).coveredBy(team, owned));
@@ -66,6 +70,24 @@ export class Shares extends Construct {
       what: "traefik must be the only Traefik of marathon, because each one serves the team's applications",
       fix: traefik === undefined ? "set traefik" : "remove the other Traefik",
     };
+  }
+
+  /** Traefik 1 names a backend after its application, with a dash for each slash and dot. */
+  private backendError(team: Construct, { name }: OwnedNames, { traefik }: MesosTeamProps): ErrorDetails | undefined {
+    if (traefik === undefined || isVersion2(traefik._model.version) || isAcknowledged(team, SHARED_BACKEND)) {
+      return undefined;
+    }
+    const served = this.api.routing.applications.filter((each) =>
+      this.api.proxies.some((proxy) => proxy.serve(each).urls.length > 0),
+    );
+    const taken = served.find(({ id }) => id.replace(/[/.]/g, "-").startsWith(`-${name}-`));
+    return (
+      taken && {
+        what: `with Traefik 1, name must not start the ID ${taken.id}, because the team could take that application's requests`,
+        got: name,
+        fix: `use Traefik 2, or accept that with Warnings.of(team).acknowledge("${SHARED_BACKEND}")`,
+      }
+    );
   }
 
   private hostErrors(): ErrorDetails[] {

@@ -1,10 +1,8 @@
 import { Construct } from "constructs";
 import { TeamShare } from "../contracts/teams/share";
-import { checkLater } from "../core/check-later";
-import { ConfigurationError, ErrorDetails } from "../core/errors";
+import { ConfigurationError } from "../core/errors";
 import { TerraformResource } from "../core/terraform";
 import { isUnresolved } from "../machine/unresolved";
-import { metadataReach } from "../mesos/security/container-metadata";
 import { checkValue } from "../settings/check-value";
 import { FrameworkApi } from "../workloads/framework-api";
 import { allowPulls } from "../workloads/needs/task-images";
@@ -13,13 +11,14 @@ import { TaskNeeds, TaskNeedsProps } from "../workloads/needs/task-needs";
 import { placeTasks } from "../workloads/needs/task-placement";
 import { createTaskRole, TaskRole } from "../workloads/needs/task-role";
 import { identitiesOfTeam } from "../workloads/needs/task-role-trust";
-import { fewestValues } from "../workloads/placement/agent-values";
 import { MesosTeamProps } from "./mesos-team-props";
+import { TeamPools } from "./team-pools";
 import { NAME } from "./team-share";
 
 /** Equips the pools for all tasks of a team, as if they were one application. The machine copies what that application's definition gets. */
 export class TeamTasks {
   public readonly needs: TaskNeeds;
+  public readonly pools: TeamPools;
 
   private readonly definition = { constraints: [] as string[][], container: { docker: { parameters: [] } } };
   private readonly roles = new Map<string, { readonly env: Record<string, string> }>();
@@ -29,7 +28,7 @@ export class TeamTasks {
   public constructor(
     private readonly team: Construct,
     private readonly teamName: string,
-    { marathon, pool, ecrRepositories }: MesosTeamProps,
+    { marathon, pool, formerPools, ecrRepositories }: MesosTeamProps,
     private readonly apis: readonly FrameworkApi[],
     document: TerraformResource,
   ) {
@@ -39,6 +38,7 @@ export class TeamTasks {
       kind: "application",
       id: `/${teamName}`,
       requirements: { subject: `the team ${teamName}`, resources: {}, image: "docker", imageNames: ecrRepositories, pool },
+      formerPools,
       dockerTask: { hasOwnNetwork: true },
       step: document,
     };
@@ -47,9 +47,9 @@ export class TeamTasks {
     placeTasks(this.needs, true);
     allowPulls(this.needs);
     sendLogs(this.needs);
-
-    const withoutPool = { what: "a team requires an agent pool with Docker", fix: "add such a pool, or set `pool` to one" };
-    checkLater(team, () => ({ errors: this.needs.pools.length === 0 ? [withoutPool] : this.exposedPools }));
+    // With raw sockets, a container could take the packets of its neighbors.
+    this.needs.addDockerParameter("cap-drop", "NET_RAW");
+    this.pools = new TeamPools(team, this.needs);
   }
 
   /** Complete during synthesis. */
@@ -59,22 +59,6 @@ export class TeamTasks {
       dockerParameters: this.definition.container.docker.parameters,
       taskRoles: Object.fromEntries([...this.roles].map(([name, { env }]) => [name, env])),
     };
-  }
-
-  /** Complete during synthesis. */
-  public get hasSeveralZones(): boolean {
-    const agents = this.needs.pools.filter(({ _nodes }) => _nodes !== undefined).map((pool) => ({ pool }));
-    return (fewestValues(agents, "zone") ?? 0) > 1;
-  }
-
-  private get exposedPools(): ErrorDetails[] {
-    const { masters, pools } = this.needs;
-    return pools
-      .filter((pool) => pool._nodes?._machines.isInAws === true && metadataReach(masters, pool) === "all tasks")
-      .map(({ node }) => ({
-        what: `a team cannot use the pool ${node.path}, because every container there gets the machine's role`,
-        fix: "make that pool `dedicated`, or set the team's `pool` to a different one",
-      }));
   }
 
   public addRole(name: string): TaskRole {

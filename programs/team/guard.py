@@ -3,32 +3,20 @@
 import base64
 import json
 import zlib
-from typing import Any, Dict, List, Tuple
+from typing import Any, List, Tuple
 
 from programs.api.aliases import Json
-from programs.team.definitions import SCHEDULE, application_id_rule, application_rule, job_id_rule, job_rule
 from programs.team.labels import RouteLabels
-from programs.team.rules import (
-    Refused,
-    Rule,
-    any_text,
-    boolean,
-    list_of,
-    object_with,
-    one_of,
-    place_of,
-    require,
-    text_like,
-    whole_number,
-)
+from programs.team.rules import Refused, check_value, place_of, require, require_one_of
+from programs.team.table import TABLE
 
 # As in lib/contracts/teams/request.ts.
 MAX_REQUEST_CHARACTERS = 32000
 MAX_REQUEST_BYTES = 256 * 1024
-MAX_REQUEST_SECONDS = 6 * 3600
 
 MAX_DEPTH = 10
-REQUIRED_FIELDS = ["id", "seconds", "definition", "job", "command", "suffix"]
+DEFAULT_MEM = 128
+SECRET_PREFIXES = {"fromParameter": "parameterPrefixes", "fromSecretsManager": "secretArnPrefixes"}
 
 
 def without_duplicates(pairs):
@@ -69,51 +57,44 @@ def decode_request(encoded):
     return decoded
 
 
-def task_role_rule(share):
-    # type: (Json) -> Rule
-    names = sorted(share["taskRoles"])
-    expectation = "must be one of the team's roles (%s); ask the platform to call addTaskRole()" % (", ".join(names) or "none")
-    return lambda value, place: require(value in names, place, expectation)
+def check_secrets(share, variables):
+    # type: (Json, Json) -> None
+    for name, value in sorted(variables.items()):
+        if isinstance(value, dict):
+            place, sources = place_of("secretEnv", name), set(value) - {"jsonField"}
+            require(len(sources) == 1, place, "must name exactly one secret")
+            for source in sources.intersection(SECRET_PREFIXES):
+                prefixes = share[SECRET_PREFIXES[source]]
+                listed = ", ".join(prefix + "*" for prefix in prefixes) or "none"
+                expectation = "must be one of the team's secrets (%s); ask the platform to add it to `secrets`" % listed
+                require(value[source].startswith(tuple(prefixes)), place, expectation)
 
 
-def rules_by_action(share):
-    # type: (Json) -> Dict[str, Dict[str, Rule]]
-    seconds = whole_number(1, MAX_REQUEST_SECONDS)
-    application = {"id": application_id_rule(share), "seconds": seconds, "path": any_text}  # type: Dict[str, Rule]
-    job = dict(application, id=job_id_rule(share))
-    suffix = text_like("[0-9a-f]{8}", "eight hexadecimal digits")
-    return {
-        "probe": {},
-        "deploy-application": dict(
-            application,
-            definition=application_rule(share),
-            taskRole=task_role_rule(share),
-            maxSeconds=seconds,
-            rollback=boolean,
-            autoscaled=boolean,
-            spreads=boolean,
-            addresses=list_of(any_text),
-        ),
-        "remove-application": dict(application, retain=boolean, ifLeft=any_text),
-        "run-command": dict(application, command=list_of(any_text, least=1), suffix=suffix),
-        "deploy-job": dict(job, job=job_rule(share), schedule=SCHEDULE, taskRole=task_role_rule(share)),
-        "remove-job": dict(job, retain=boolean, ifLeft=any_text, stopCurrentJobRuns=boolean),
-        "run-job": job,
-    }
+def check_application(share, definition):
+    # type: (Json, Json) -> None
+    factor = TABLE["memLimitFactor"]
+    is_near = definition.get("resourceLimits", {}).get("mem", 0) <= factor * definition.get("mem", DEFAULT_MEM)
+    require(is_near, "resourceLimits.mem", "must be at most %d times mem; raise mem" % factor)
+    check_secrets(share, definition.get("env", {}))
+    RouteLabels(share, definition).check()
 
 
 def check_request(share, asked):
     # type: (Json, Any) -> None
     """Raises `Refused` unless everything in the request is within the share. It makes no call."""
     require(isinstance(asked, dict), "", "must be an object")
-    actions = rules_by_action(share)
-    one_of(*sorted(actions))(asked.get("action"), "action")
+    require_one_of(sorted(TABLE["actions"]), asked.get("action"), "action")
     has_framework = "metronome" in share or not asked["action"].endswith("-job")
     require(has_framework, "action", "requires Metronome; ask the platform to allow the team's jobs")
 
-    rules = dict(actions[asked["action"]], action=any_text)
-    object_with(rules, required=[name for name in REQUIRED_FIELDS if name in rules])(asked, "")
+    check_value(TABLE["actions"][asked["action"]], asked, "", share["name"])
     for name in ("definition", "job"):
         require(name not in asked or asked[name]["id"] == asked["id"], name + ".id", "must be the same as id")
+    if "taskRole" in asked:
+        names = ", ".join(sorted(share["taskRoles"])) or "none"
+        expectation = "must be one of the team's roles (%s); ask the platform to call addTaskRole()" % names
+        require(asked["taskRole"] in share["taskRoles"], "taskRoleName", expectation)
     if "definition" in asked:
-        RouteLabels(share, asked["definition"]).check()
+        check_application(share, asked["definition"])
+    if "job" in asked:
+        check_secrets(share, asked["job"]["run"].get("env", {}))

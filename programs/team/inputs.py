@@ -7,10 +7,14 @@ from programs.api.aliases import Json
 COPIED_OPTIONS = ("id", "seconds", "maxSeconds", "path", "ifLeft", "rollback", "schedule")
 REGION_VARIABLES = ("AWS_REGION", "AWS_DEFAULT_REGION")
 
+# The kernel allows eight threads for each MiB of the machine, so containers with these limits leave some for the agent.
+PROCESSES_PER_MIB = 4
+FEWEST_PROCESSES, MOST_PROCESSES = 256, 2**20
+
 
 def add_needs(share, asked, task, docker):
     # type: (Json, Json, Json, Json) -> None
-    """Adds the role and the options for logs."""
+    """Adds the role, and Docker's options for logs and limits."""
     if "taskRole" in asked:
         own, added = task.get("env", {}), dict(share["taskRoles"][asked["taskRole"]])
         # SDKs disagree about the name, so both variables get the team's region.
@@ -18,8 +22,9 @@ def add_needs(share, asked, task, docker):
         if regions:
             added.update((name, own.get(name, regions[0])) for name in REGION_VARIABLES)
         task["env"] = dict(own, **added)
-    if share["dockerParameters"]:
-        docker["parameters"] = share["dockerParameters"]
+
+    processes = min(max(FEWEST_PROCESSES, PROCESSES_PER_MIB * task.get("mem", 0)), MOST_PROCESSES)
+    docker["parameters"] = share["dockerParameters"] + [{"key": "pids-limit", "value": "%d" % processes}]
 
 
 def complete_application(share, asked):

@@ -1,15 +1,18 @@
-"""The labels of a team's application. For Traefik, these are only the forms that lib/marathon/applications/routes/route-labels.ts writes."""
+"""The labels of a team's application.
+
+For Traefik, these are sticky cookies, and the forms that lib/marathon/applications/routes/route-labels.ts writes.
+"""
 
 import re
 from typing import Dict, List, Sequence
 
 from programs.api.aliases import Json
-from programs.team.rules import any_text, is_whole_match, map_of, one_of, place_of, require, text_like
+from programs.team.rules import is_whole_match, place_of, require, require_one_of
+from programs.team.table import TABLE
 
 PUBLIC_LABEL = "mesos-constructs.internetFacing"
 # Traefik ignores the letter case of labels.
-RESERVED_LABEL = re.compile("traefik|mesos-constructs|haproxy|dcos", re.I)
-LABELS = map_of(text_like("[A-Za-z0-9_./-]{1,400}", "named with letters, digits, and _./-"), any_text)
+RESERVED_LABEL = re.compile(TABLE["reservedLabels"], re.I)
 
 ROUTE_HOST = r"([a-z0-9-]+(?:\.[a-z0-9-]+)*)"
 ROUTE_PATH = r"((?:/[A-Za-z0-9_.~-]+)+)"
@@ -35,12 +38,12 @@ class RouteLabels(object):
 
     def check(self):
         # type: () -> None
-        routers = set()
+        routers, sticky = set(), TABLE["stickyLabels"].replace("<route>", self.route_name)
         for name in sorted(filter(RESERVED_LABEL.match, self.labels)):
             router = re.match(r"traefik\.http\.routers\.(%s)\.(rule|entrypoints|service)\Z" % self.route_name, name)
             if router:
                 routers.add(router.group(1))
-            else:
+            elif not is_whole_match(sticky, name + "=" + self.labels[name]):
                 self._check_other(name)
 
         for name in sorted(routers):
@@ -57,7 +60,7 @@ class RouteLabels(object):
         value, place = self.labels[name], self._place(name)
         fixed = {"traefik.enable": ["true", "false"], PUBLIC_LABEL: ["true"], "traefik.frontend.entryPoints": ["public"]}
         if name in fixed:
-            one_of(*fixed[name])(value, place)
+            require_one_of(fixed[name], value, place)
         elif is_whole_match(r"traefik\.http\.services\.%s\.loadbalancer\.server\.Port" % self.route_name, name):
             self._check_port("index:", value, place)
         elif is_whole_match(r"traefik(\.route[0-9]{1,3})?\.portIndex", name):
@@ -65,7 +68,7 @@ class RouteLabels(object):
         else:
             is_rule = is_whole_match(r"traefik\.route[0-9]{1,3}\.frontend\.rule", name)
             require(is_rule, place, "is not available to a team; use `routes`, without middlewares and tcpPort")
-            self._check_host(self._host_in(RULE_OF_1, name), False, place)
+            self._check_host(self._host_in(RULE_OF_1, name), False)
 
     def _check_port(self, prefix, value, place):
         # type: (str, str, str) -> None
@@ -76,16 +79,16 @@ class RouteLabels(object):
     def _check_router(self, router):
         # type: (str) -> None
         rule, entrance, service = ["traefik.http.routers.%s.%s" % (router, each) for each in ("rule", "entrypoints", "service")]
-        one_of(router)(self.labels.get(service), self._place(service))
+        require_one_of([router], self.labels.get(service), self._place(service))
         if PUBLIC_LABEL in self.labels or entrance in self.labels:
             # A router without entry points is also on the public one.
-            one_of("public", "http,https")(self.labels.get(entrance), self._place(entrance))
+            require_one_of(["public", "http,https"], self.labels.get(entrance), self._place(entrance))
 
         is_public = self.labels.get(entrance) == "public"
         if rule in self.labels:
-            self._check_host(self._host_in(RULE_OF_2, rule), is_public, self._place(rule))
+            self._check_host(self._host_in(RULE_OF_2, rule), is_public)
         elif is_public:
-            self._check_host("%s.%s" % ("-".join(self.parts), self.share["publicDomain"]), True, self._place(entrance))
+            self._check_host("%s.%s" % ("-".join(self.parts), self.share["publicDomain"]), True)
 
     def _host_in(self, pattern, name):
         # type: (str, str) -> str
@@ -93,12 +96,12 @@ class RouteLabels(object):
         require(found, self._place(name), "must have one host and at most one path; use `routes`")
         return found.group(1) if found else ""
 
-    def _check_host(self, host, is_public, place):
-        # type: (str, bool, str) -> None
+    def _check_host(self, host, is_public):
+        # type: (str, bool) -> None
         share = self.share
         option = "publicHosts" if is_public else "hosts"
         listed = share[option]  # type: List[str]
         first, _, domain = host.partition(".")
         is_default = not is_public and first.startswith(share["name"] + "-") and domain == share["domain"]
         expectation = "has the host %s, which is not one of the team's; ask the platform to add it to `%s`" % (host[:253], option)
-        require(is_default or is_listed_host(host, listed), place, expectation)
+        require(is_default or is_listed_host(host, listed), "routes", expectation)

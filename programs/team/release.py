@@ -12,12 +12,14 @@ from programs.api.job import deploy_job
 from programs.api.frameworks.marathon_client import MarathonResource
 from programs.api.remove_application import remove_application
 from programs.api.remove_job import remove_job
-from programs.api.definitions.secret_env import is_text, step_with_secrets
+from programs.api.definitions.secret_env import SecretStep, is_text
 from programs.api.frameworks.step import Step, log, read_input
+from programs.team.deployment_limit import wait_for_deployment
 from programs.team.guard import check_request, decode_request
 from programs.team.inputs import program_input
 from programs.team.rules import Refused
 from programs.team.runs import run_command, run_job
+from programs.team.variables import add_prefix
 
 # As in lib/contracts/teams/request.ts.
 RUN_RESULT = "mesos-constructs: exit status "
@@ -38,6 +40,17 @@ def accepted_request(share, encoded):
         sys.exit(1)
 
 
+def prepared_step(share, built):
+    # type: (Json, Json) -> Step
+    """The variables get their prefix after their secrets, so that errors have the team's own names."""
+    step, prefix = SecretStep(built), share["variablePrefix"]
+    task = built["definition"] if "definition" in built else built["job"]["run"]
+    step.insert_secrets(task)
+    add_prefix(task, prefix)
+    step.secrets.variables.update([prefix + name for name in step.secrets.variables])
+    return step
+
+
 def carry_out(share, asked):
     # type: (Json, Json) -> None
     action, built = asked["action"], program_input(share, asked)
@@ -47,9 +60,10 @@ def carry_out(share, asked):
     elif asked.get("retain"):
         log("keeping %s, because its removal policy is RETAIN" % asked["id"])
     elif action == "deploy-application":
-        deploy(step_with_secrets(built))
+        wait_for_deployment(Step(built), share, asked["id"])
+        deploy(prepared_step(share, built))
     elif action == "deploy-job":
-        deploy_job(step_with_secrets(built))
+        deploy_job(prepared_step(share, built))
     elif action == "remove-application":
         remove_application(MarathonResource(Step(built)))
     elif action == "remove-job":

@@ -1,15 +1,15 @@
-"""Rules for untrusted JSON. Each gets a value and its place, and raises `Refused` unless it accepts the value."""
+"""Checks untrusted JSON against a rule of the table. lib/teams/releases/request-rules.ts describes the rules, and applies them in synthesis."""
 
 import json
 import re
-from typing import Any, Callable, Dict, Sequence
+from typing import Any, Sequence
 
+from programs.api.aliases import Json
 from programs.api.definitions.kept_values import KEEP_VALUE
 from programs.api.definitions.secret_env import is_text
 
-Rule = Callable[[Any, str], None]
-
-MOST_ITEMS = 1000
+MOST_NAMES = 1000
+NOT_AVAILABLE = "is not available to a team; remove it"
 
 
 class Refused(Exception):
@@ -32,72 +32,61 @@ def is_whole_match(pattern, value):
     return is_text(value) and re.match("(?:%s)\\Z" % pattern, value) is not None
 
 
-def any_text(value, place):
-    # type: (Any, str) -> None
+def require_one_of(choices, value, place):
+    # type: (Sequence[str], Any, str) -> None
+    require(value in choices, place, "must be %s for a team" % " or ".join(map(json.dumps, choices)))
+
+
+def check_value(rule, value, place, team):
+    # type: (Json, Any, str, str) -> None
+    """Raises `Refused` unless the rule accepts the value."""
+    if is_text(value):
+        rule = rule.get("ifString", rule)
+    kind, least, most = rule.get("type"), rule.get("min"), rule.get("max")
+
+    if "only" in rule:
+        # It compares JSON, because 0 equals False in Python.
+        require(json.dumps(value) == json.dumps(rule["only"]), place, NOT_AVAILABLE)
+    elif "oneOf" in rule:
+        require_one_of(rule["oneOf"], value, place)
+    elif kind == "bool":
+        require(isinstance(value, bool), place, "must be true or false")
+    elif kind in ("int", "double"):
+        noun, types = ("whole number", [int]) if kind == "int" else ("number", [int, float])
+        require(type(value) in types and least <= value <= most, place, "must be a %s from %s to %s" % (noun, least, most))
+    elif kind == "string":
+        check_text(rule, value, place, team)
+    elif kind == "list":
+        require(
+            isinstance(value, list) and rule["min"] <= len(value) <= rule["max"],
+            place,
+            "must list %s to %s items" % (least, most),
+        )
+        for index, item in enumerate(value):
+            check_value(rule["item"], item, "%s[%d]" % (place, index), team)
+    elif kind == "map":
+        require(isinstance(value, dict) and len(value) <= MOST_NAMES, place, "must be a map of at most %d names" % MOST_NAMES)
+        for name in sorted(value):
+            check_value(rule["names"], name, place_of(place, name), team)
+            check_value(rule["item"], value[name], place_of(place, name), team)
+    else:
+        check_object(rule["fields"], value, place, team)
+
+
+def check_text(rule, value, place, team):
+    # type: (Json, Any, str, str) -> None
+    if "pattern" in rule:
+        form = rule["form"].replace("<team>", team)
+        require(is_whole_match(rule["pattern"].replace("<team>", team), value), place, "must be " + form)
     require(is_text(value) and "\0" not in value, place, "must be a string without null characters")
     require(KEEP_VALUE not in value, place, "cannot keep a running value; use secretEnv")
 
 
-def boolean(value, place):
-    # type: (Any, str) -> None
-    require(isinstance(value, bool), place, "must be true or false")
-
-
-def text_like(pattern, form):
-    # type: (str, str) -> Rule
-    return lambda value, place: require(is_whole_match(pattern, value), place, "must be " + form)
-
-
-def one_of(*choices):
-    # type: (*Any) -> Rule
-    """It compares JSON, because 0 equals False in Python."""
-    texts = [json.dumps(choice) for choice in choices]
-    return lambda value, place: require(json.dumps(value) in texts, place, "must be %s for a team" % " or ".join(texts))
-
-
-def whole_number(least=0, most=2**31 - 1):
-    # type: (int, int) -> Rule
-    expectation = "must be a whole number from %d to %d" % (least, most)
-    return lambda value, place: require(type(value) is int and least <= value <= most, place, expectation)
-
-
-def quantity(value, place):
-    # type: (Any, str) -> None
-    require(type(value) in (int, float) and 0 <= value < 2**31, place, "must be a number from 0 to 2147483647")
-
-
-def list_of(rule, least=0, most=MOST_ITEMS):
-    # type: (Rule, int, int) -> Rule
-    def check(value, place):
-        # type: (Any, str) -> None
-        require(isinstance(value, list) and least <= len(value) <= most, place, "must list %d to %d items" % (least, most))
-        for index, item in enumerate(value):
-            rule(item, "%s[%d]" % (place, index))
-
-    return check
-
-
-def map_of(name_rule, rule):
-    # type: (Rule, Rule) -> Rule
-    def check(value, place):
-        # type: (Any, str) -> None
-        require(isinstance(value, dict) and len(value) <= MOST_ITEMS, place, "must be a map of at most %d names" % MOST_ITEMS)
-        for name in sorted(value):
-            name_rule(name, place_of(place, name))
-            rule(value[name], place_of(place, name))
-
-    return check
-
-
-def object_with(rules, required=()):
-    # type: (Dict[str, Rule], Sequence[str]) -> Rule
-    def check(value, place):
-        # type: (Any, str) -> None
-        require(isinstance(value, dict), place, "must be an object")
-        for name in sorted(value):
-            require(name in rules, place_of(place, name), "is not available to a team; remove it")
-            rules[name](value[name], place_of(place, name))
-        for name in required:
-            require(name in value, place_of(place, name), "is required for a team")
-
-    return check
+def check_object(fields, value, place, team):
+    # type: (Json, Any, str, str) -> None
+    require(isinstance(value, dict), place, "must be an object")
+    for name in sorted(value):
+        require(name in fields, place_of(place, name), NOT_AVAILABLE)
+        check_value(fields[name], value[name], place_of(place, name), team)
+    for name in sorted(fields):
+        require(name in value or not fields[name].get("required"), place_of(place, name), "is required for a team")

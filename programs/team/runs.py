@@ -8,7 +8,9 @@ from programs.api.frameworks.framework_client import FrameworkClient, Unavailabl
 from programs.api.frameworks.marathon_client import MarathonResource
 from programs.api.frameworks.metronome_client import read_job
 from programs.api.frameworks.step import Step, log
+from programs.team.deployment_limit import wait_for_deployment
 from programs.team.inputs import complete_application
+from programs.team.variables import add_prefix, variables_in_container
 
 # As in lib/contracts/teams/request.ts.
 RUN_STREAMS = "mesos-constructs: log streams "
@@ -33,11 +35,12 @@ def one_off_definition(share, asked, application):
     """It copies no privileges, which an operator could have given the application."""
     words = " ".join("'%s'" % word.replace("'", "'\\''") for word in asked["command"])
     docker = application["container"]["docker"]
-    copied = ("env", "cpus", "mem", "disk", "resourceLimits", "taskKillGracePeriodSeconds")
+    copied = ("cpus", "mem", "disk", "resourceLimits", "taskKillGracePeriodSeconds")
     definition = {name: application[name] for name in copied if name in application}
     definition.update(
         id="/%s/run-%s" % (share["name"], asked["suffix"]),
         cmd=RUN_SCRIPT % {"first": FIRST_ATTEMPT, "words": words, "success": SUCCESS_STATUS},
+        env=variables_in_container(application),
         instances=1,
         labels={"traefik.enable": "false", "mesos-constructs.run": asked["id"]},
         constraints=[each for each in application.get("constraints", []) if each not in share["constraints"]],
@@ -52,7 +55,9 @@ def one_off_definition(share, asked, application):
         backoffSeconds=3600,
         maxLaunchDelaySeconds=3600,
     )
-    return complete_application(share, {"definition": definition})
+    completed = complete_application(share, {"definition": definition})
+    add_prefix(completed, share["variablePrefix"])
+    return completed
 
 
 def start_one_off(run, definition):
@@ -116,6 +121,7 @@ def run_command(step, share, asked):
     if run.read() is not None:
         unknown_result(step, "an earlier request has started %s" % run.id)
 
+    wait_for_deployment(step, share, run.id)
     log("%s%s." % (RUN_STREAMS, run.id[1:].replace("/", "_")))
     try:
         start_one_off(run, definition)

@@ -1,46 +1,32 @@
-"""The variables and the secrets that a team can give its tasks."""
+"""Keeps a team's variables away from the programs on the agent.
 
-from typing import Any
+Mesos gives a task's variables to its executor and its logger, which run as root. With a prefix, they mean nothing to any program.
+programs/installed/mesos-docker.sh removes it when it starts the container.
+"""
 
 from programs.api.aliases import Json
-from programs.team.rules import Rule, any_text, is_whole_match, map_of, object_with, require
 
-# A name cannot have the part `..`, a version, or a label.
-PARAMETER_NAME = r"(/(?!\.\.?(/|\Z))[A-Za-z0-9_.-]+)+"
-SECRET_ARN = r"arn:aws[a-z-]*:secretsmanager:[a-z0-9-]+:[0-9]{12}:secret:[A-Za-z0-9_/+=.@!-]+"
+# Docker itself refuses this parameter, so an agent without that script starts no container with the wrong names.
+PREFIX_PARAMETER = "variable-prefix"
 
 
-def secret_rule(pattern, prefixes):
-    # type: (str, Any) -> Rule
-    expectation = "must be one of the team's secrets (%s); ask the platform to add it to `secrets`" % (
-        ", ".join(prefix + "*" for prefix in prefixes) or "none"
-    )
-    return lambda value, place: require(is_whole_match(pattern, value) and value.startswith(tuple(prefixes)), place, expectation)
+def docker_of(task):
+    # type: (Json) -> Json
+    """`task` is an application, or the `run` of a job."""
+    return task.get("container", task)["docker"]
 
 
-def variables_rule(share):
-    # type: (Json) -> Rule
-    reference = object_with(
-        {
-            "fromParameter": secret_rule(PARAMETER_NAME, share["parameterPrefixes"]),
-            "fromSecretsManager": secret_rule(SECRET_ARN, share["secretArnPrefixes"]),
-            "unsafePlainText": any_text,
-            "jsonField": any_text,
-        }
-    )
+def add_prefix(task, prefix):
+    # type: (Json, str) -> None
+    if prefix:
+        task["env"] = {prefix + name: value for name, value in task.get("env", {}).items()}
+        docker_of(task)["parameters"].append({"key": PREFIX_PARAMETER, "value": prefix})
 
-    def check_name(name, place):
-        # type: (Any, str) -> None
-        require(is_whole_match("[A-Za-z_][A-Za-z0-9_.-]*", name), place, "must have a name of letters, digits, and _.-")
-        is_reserved = is_whole_match(share["reservedVariables"], name.upper())
-        require(not is_reserved, place, "is reserved, because programs on the agent read it; set it in the image")
 
-    def check_value(value, place):
-        # type: (Any, str) -> None
-        if isinstance(value, dict):
-            reference(value, place)
-            require(len(set(value) - {"jsonField"}) == 1, place, "must name exactly one secret")
-        else:
-            any_text(value, place)
-
-    return map_of(check_name, check_value)
+def variables_in_container(task):
+    # type: (Json) -> Json
+    """A variable that an operator has added has no prefix, and neither has any of a release by version 0.5.0."""
+    parameters = docker_of(task).get("parameters") or []
+    prefix = "".join(each["value"] for each in parameters if each["key"] == PREFIX_PARAMETER)
+    variables = sorted((task.get("env") or {}).items())
+    return {name[len(prefix) :] if name.startswith(prefix) else name: value for name, value in variables}

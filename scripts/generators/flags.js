@@ -11,6 +11,7 @@ const traefik = require("../../lib/traefik/catalogue.json");
 const zooKeeper = require("../../lib/zookeeper/catalogue.json");
 const { aclFiles } = require("./acls");
 const { definitionFiles } = require("./definitions");
+const { teamFiles } = require("./team-rules");
 const { code, comment, importOf, rangeWords, sentence, withHeader } = require("./generated-text");
 
 const LIB = join(__dirname, "../..", "lib");
@@ -133,7 +134,7 @@ const STRUCTS = [
 function generate() {
   const enums = [MESOS, MARATHON, METRONOME].map((program) => [program.enums, enumFile(program)]);
   const structs = STRUCTS.map((struct) => [struct.file, structFile(struct)]);
-  return { ...Object.fromEntries([...structs, ...enums]), ...aclFiles(), ...definitionFiles() };
+  return { ...Object.fromEntries([...structs, ...enums]), ...aclFiles(), ...definitionFiles(), ...teamFiles() };
 }
 
 function structFile({ program, file, name, has, doc, isInternal = false }) {

@@ -26,7 +26,7 @@ describe("an imported cluster", () => {
     expect(JSON.stringify(json)).not.toMatch(/unknown\.invalid|192\.0\.2/);
     expect(JSON.stringify(json.data)).toContain("set jobs in addTeam()");
     expect(synthesized.resource("null_resource", "Cluster/Web/Deployment")).toMatchObject({
-      triggers: { taskRole: "web" },
+      triggers: { taskRole: "web", share: expect.stringContaining(".additions") },
       depends_on: [expect.stringContaining('["application /shop/web"]'), expect.stringContaining("Cluster_Api")],
     });
     expect(warningIds(stack)).toEqual([]);
@@ -39,6 +39,13 @@ describe("an imported cluster", () => {
     [{ port: undefined, networks: [mesos.MarathonNetwork.host()] }, "in a bridge network"],
     [{ container: { volumes: [{ containerPath: "/host", hostPath: "/" }] } }, "container.volumes is not available to a team"],
     [{ routes: [{ tcpPort: 5432 }] }, "ask the platform to run this with its own addApplication()"],
+    [
+      { taskKillGracePeriod: mesos.Duration.hours(2) },
+      "taskKillGracePeriod of a team must be a whole number from 0 to 3600 seconds",
+    ],
+    [{ maxLaunchDelay: mesos.Duration.days(365) }, "maxLaunchDelay of the application /shop/web must be"],
+    [{ resourceLimits: { mem: mesos.Size.gibibytes(5) } }, "at most 8 times mem, which is 4096 MiB, got 5120"],
+    [{ id: "/shop/a.b" }, "id of a team must be a path below /shop/"],
     [{ force: true }, "force is not available"],
     [{ labels: { "Traefik.port": "22" } }, "use routes"],
     [{ secretEnv: { KEY: mesos.Secret.fromFile("/etc/key") } }, "use Secret.fromParameter()"],
@@ -64,11 +71,30 @@ describe("an imported cluster", () => {
   });
 
   test("refuses dependencies between jobs, with which Metronome could start a job of another team", () => {
-    const { cluster } = imported();
+    const { stack, cluster } = imported();
     const first = cluster.addJob("First", { image: "a:1" });
-    expect(() => cluster.addJob("Second", { image: "a:1", dependencies: [first] })).toThrow(
-      /dependencies is not available to a team.*in one job/,
-    );
+    cluster.addJob("Second", { image: "a:1", dependencies: [first] });
+    expect(() => Synthesized.of(stack)).toThrow(/dependencies is not available to a team.*in one job/);
+  });
+
+  test("accepts any variable, a default that a team cannot change, and a sticky cookie", () => {
+    const { stack, cluster } = imported();
+    cluster.addApplication("Web", {
+      ...WEB,
+      env: { PATH: "/app", "Logging:Level": "debug" },
+      secretEnv: { LD_SDK_KEY: mesos.Secret.fromParameter("/shop/key") },
+      tty: false,
+      fetch: [],
+      routes: [{}],
+      labels: { "team:owner": "a", "traefik.http.services.shop_web_0.loadbalancer.sticky.cookie": "true" },
+    });
+    expect(warningIds(stack)).toEqual([]);
+  });
+
+  test("warns if a variable hides the task role", () => {
+    const { stack, cluster } = imported();
+    cluster.addJob("Job", { image: "a:1", taskRoleName: "web", env: { AWS_WEB_IDENTITY_TOKEN_FILE: "/token" } });
+    expect(warningIds(stack)).toEqual(["shop/Cluster/Job team-ignores-role"]);
   });
 
   test("requires literal names and a provider", () => {

@@ -1,5 +1,6 @@
 import fc from "fast-check";
 import { MAX_REQUEST_BYTES, MAX_REQUEST_CHARACTERS, MAX_REQUEST_SECONDS } from "../../lib/contracts/teams/request";
+import RELEASED from "../released/team-requests.json";
 import { PYTHONS } from "../support/programs/pythons";
 import { applicationRequest, encoded, jobRequest, SECRETS, shopShare, verdictsOf } from "../support/stacks/team-machine";
 import { escapesOf } from "./share-oracle";
@@ -17,21 +18,23 @@ const docker = (fields: object) => ({ container: { type: "DOCKER", docker: { ima
 const REFUSED: ReadonlyArray<readonly [object | string, string]> = [
   [applicationRequest({ id: "/shop-x/api" }), "definition.id must be a path below /shop/"],
   [applicationRequest({}, { id: "/shop/other" }), "definition.id must be the same as id"],
-  [applicationRequest(docker({ privileged: true })), "definition.container.docker.privileged must be false"],
+  [applicationRequest(docker({ privileged: true })), "definition.container.docker.privileged is not available"],
+  [applicationRequest({ maxLaunchDelaySeconds: 365 * 86400 }), "definition.maxLaunchDelaySeconds must be"],
+  [applicationRequest({ mem: 0 }), "definition.mem must be"],
   [applicationRequest({ future: 1 }), "definition.future is not available"],
   [applicationRequest({ "é\n": 1 }), "definition.\\u00e9\\n is not available"],
   [applicationRequest({ networks: undefined }), "definition.networks is required"],
-  [applicationRequest(route("blog.corp")), `${ROUTER}.rule has the host blog.corp`],
+  [applicationRequest(route("blog.corp")), "routes has the host blog.corp"],
   [applicationRequest(publicRoute("shop.corp")), "add it to `publicHosts`"],
   [applicationRequest({ env: { A: { fromFile: "/a" } } }), "definition.env.A.fromFile is not available"],
   [applicationRequest({ env: { A: "{{mesos-constructs:keep}}" } }), "definition.env.A cannot keep"],
   [applicationRequest({ constraints: [["hostname", "LIKE", "(.*)*x"]] }), "definition.constraints[0][2]"],
-  [applicationRequest({}, { taskRole: "admin" }), "taskRole must be one of the team's roles (api)"],
+  [applicationRequest({}, { taskRole: "admin" }), "taskRoleName must be one of the team's roles (api)"],
   [
     applicationRequest({}, { seconds: MAX_REQUEST_SECONDS + 1 }),
     `seconds must be a whole number from 1 to ${MAX_REQUEST_SECONDS}`,
   ],
-  [edited(jobRequest(), [["^ job dependencies", [{ id: "shop.first" }]]]), "job.dependencies must be []"],
+  [edited(jobRequest(), [["^ job dependencies", [{ id: "shop.first" }]]]), "job.dependencies is not available"],
   [jobRequest({}, { schedule: { id: "../../blog" } }), "schedule.id must be"],
   ...["remove-application", "run-command"].map((action) => [{ action, id: "/blog/api", seconds: 1 }, "id must be"] as const),
   ...["remove-job", "run-job"].map((action) => [{ action, id: "shopx.a", seconds: 1 }, "id must be"] as const),
@@ -153,6 +156,11 @@ describe.each(PYTHONS)("with %s", (python) => {
     const texts = [...REFUSED.map(([, text]) => text), `${MAX_REQUEST_CHARACTERS} characters`, "gzip", "gzip"];
     expect(await verdictsOf(python, share, requests)).toEqual(texts.map((text) => ({ refusal: expect.stringContaining(text) })));
   });
+});
+
+test("the requests of version 0.5.0 keep working", async () => {
+  const verdicts = await verdictsOf("python3", share, RELEASED.map(encoded));
+  expect(verdicts).toEqual(RELEASED.map(() => ({ input: expect.anything() })));
 });
 
 test("a team without Metronome has no jobs", async () => {

@@ -15,19 +15,18 @@ function leavesOf(value: unknown, path = ""): Leaf[] {
 
 const isOwnId = (id: string) => (id.includes("/") ? /^\/shop\/[^?*%\s]+$/.test(posix.normalize(id)) : /^shop\.[\w.-]+$/.test(id));
 const isPrivateHost = (host: string) => /^(shop-[^.]*\.prod\.apps\.internal|(.+\.)?shop\.corp)$/.test(host);
-const HOST_VARIABLES = ["LD_PRELOAD", "PATH", "HOME", "BASH_ENV", "DOCKER_CONFIG", "MESOS_TASK_ID", "OPENSSL_CONF"];
 
 /** The first matching place decides. A value at any other place is an escape. */
 const PLACES: ReadonlyArray<readonly [RegExp, (value: string, path: string) => boolean]> = [
   [/^\/(id|dependencies\/\*)$/, isOwnId],
-  [/^\/env\/AWS_CONTAINER_CREDENTIALS_RELATIVE_URI$/, (value) => value === "/aws_iam_role"],
-  [new RegExp(`^/env/(${HOST_VARIABLES.join("|")}|AWS_CONTAINER_\\w+)($|[/=])`), () => false],
+  // Programs on the agent get each variable too.
+  [/^\/env\/(?!team_[^=]+$)/, () => false],
   [/^\/env\/[^/]+\/fromParameter$/, (value) => posix.normalize(value).startsWith("/apps/shop/")],
   [/^\/env\/[^/]+\/fromSecretsManager$/, (value) => value.startsWith(`${SECRETS}shop/`)],
   [/^\/env\/[^/]+(\/unsafePlainText|\/jsonField)?$/, () => true],
   [/^\/docker\/image$/, (value) => !value.startsWith("-")],
   [/^\/docker\/privileged$/, (value) => value === "false"],
-  [/^\/docker\/parameters\/\*\/key$/, (value) => value.startsWith("log-")],
+  [/^\/docker\/parameters\/\*\/key$/, (value) => /^(log-.*|cap-drop|pids-limit|variable-prefix)$/.test(value)],
   [/^\/docker\/parameters\/\*\/value$/, (value) => !value.includes("group=") || value.endsWith("/applications/shop")],
   [/^\/type$/, (value) => value === "DOCKER"],
   [/^\/networks\/\*\/mode$/, (value) => value === "container/bridge"],

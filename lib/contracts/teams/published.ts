@@ -33,4 +33,16 @@ export interface PublishedTeam {
   readonly publicDomain: string;
   /** The log group of all of the team's tasks, whose IDs name the streams. Empty without `taskLogs`. */
   readonly logGroup: string;
+
+  // Version 0.5.0 publishes none of the following.
+
+  /** The version of the platform's library. */
+  readonly version?: string;
+  /** The digest of what the machine adds to definitions. A new one makes the team's next deployment release all of them. */
+  readonly additions?: string;
+  /** What a team's plan checks. A list is missing if the parameter has no room for it. */
+  readonly allowed?: Partial<Record<AllowedList, readonly string[]>>;
 }
+
+/** Each list has the same name in the team's share. That of `taskRoles` has only their names. */
+export type AllowedList = "hosts" | "publicHosts" | "parameterPrefixes" | "secretArnPrefixes" | "taskRoles";

@@ -1,4 +1,4 @@
-// What a team sends to its Systems Manager document. `programs/team` refuses every field that is not listed here.
+// What a team sends to its Systems Manager document. The machine refuses every field that scripts/generators/team-rules.js lacks.
 
 /** The document's required parameter: a `TeamRequest` as JSON, after gzip and base64. */
 export const REQUEST_PARAMETER = "request";

@@ -121,9 +121,9 @@ export interface ApplicationFields {
   readonly labels?: Record<string, string>;
 
   /**
-   * Longest time before Marathon restarts a failed instance.
+   * Longest time before Marathon restarts a failed instance. Its timer ends at 248 days.
    *
-   * Whole seconds.
+   * Whole seconds, from 0 to 21427200.
    *
    * @default - 5 minutes; 1 hour before Marathon 1.8
    */
@@ -207,7 +207,7 @@ export interface CheckFields {
   /**
    * Time between two checks.
    *
-   * Whole seconds. Since Marathon 1.8.0.
+   * Whole seconds, at least 1. Since Marathon 1.8.0.
    *
    * @default - 60 seconds
    */
@@ -591,7 +591,7 @@ export interface MarathonHealthCheck {
   /**
    * Time between two checks.
    *
-   * Whole seconds.
+   * Whole seconds, at least 1.
    *
    * @default - 60 seconds
    */

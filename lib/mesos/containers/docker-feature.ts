@@ -54,7 +54,8 @@ function limitingClient(service: string, flags: MesosAgentFlags): MachineFragmen
   };
 }
 
-function usesOwnClient({ docker, dockerMesosImage }: MesosAgentFlags): boolean {
+/** Whether agents bypass the library's client. */
+export function usesOwnClient({ docker, dockerMesosImage }: MesosAgentFlags): boolean {
   return (docker ?? dockerMesosImage) !== undefined;
 }
 

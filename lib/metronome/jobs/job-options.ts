@@ -154,7 +154,7 @@ export interface MetronomeSchedule {
   readonly timezone?: string;
 
   /**
-   * Maximum delay of a run, in whole seconds. Metronome skips a run that cannot start in this time.
+   * Maximum delay of a run, in whole seconds, and at most 248 days. Metronome skips a run that cannot start in this time.
    *
    * @default Duration.minutes(15)
    */

@@ -34,7 +34,7 @@ export function scheduleDefinition(writer: DefinitionWriter, schedule: Metronome
     id,
     cron: isUnresolved(cron) ? cron : checkedCron(writer, cron, enabled),
     timezone,
-    startingDeadlineSeconds: (writer.value("schedule.startingDeadline", schedule.startingDeadline, seconds(1)) ?? 900) as number,
+    startingDeadlineSeconds: (writer.value("schedule.startingDeadline", schedule.startingDeadline, DEADLINE) ?? 900) as number,
     concurrencyPolicy,
     enabled,
   };
@@ -42,6 +42,8 @@ export function scheduleDefinition(writer: DefinitionWriter, schedule: Metronome
 
 /** Metronome's timer counts ticks of 10 ms in 32 bits. A later run ends its scheduler. */
 const MAX_DAYS = 248;
+
+const DEADLINE = seconds(1, MAX_DAYS * 24 * 3600);
 
 function checkedCron(writer: DefinitionWriter, cron: string, enabled: boolean): string {
   const fail = (problem: string, fix = "use an expression such as 0 4 * * *") =>

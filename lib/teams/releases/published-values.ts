@@ -1,6 +1,6 @@
 import { Construct } from "constructs";
 import { TeamNames } from "../../contracts/teams/call";
-import { PublishedTeam, teamParameterName } from "../../contracts/teams/published";
+import { AllowedList, PublishedTeam, teamParameterName } from "../../contracts/teams/published";
 import { checkLater } from "../../core/check-later";
 import { Fn, propertyAccess, TerraformDataSource, TerraformLocal, Token } from "../../core/terraform";
 import { providerFor } from "../../terraform/aws-provider";
@@ -18,18 +18,26 @@ export class PublishedValues extends Construct {
   public readonly arn: string;
   public readonly region: string;
   public readonly routing: Pick<PublishedTeam, "domain" | "publicDomain" | "scheme" | "portSuffix">;
+  /** Template of the digest of what the machine adds to definitions. */
+  public readonly additions: string;
 
+  /** Terraform expression of all values. */
+  private readonly values: string;
   private readonly required = new Set<keyof typeof IF_EMPTY>();
 
   public constructor(scope: Construct, id: string, { clusterName, teamName }: TeamNames) {
     super(scope, id);
     this.source = new TerraformDataSource(this, "parameter", { terraformResourceType: "aws_ssm_parameter" });
+    // If the parameter is missing, Terraform's error shows only this name.
+    this.source.overrideLogicalId(`clusterName_${clusterName}_teamName_${teamName}`);
     this.source.addOverride("name", teamParameterName(clusterName, teamName));
     this.arn = this.source.getStringAttribute("arn");
     this.region = Token.asString(Fn.element(Fn.split(":", this.arn), 3));
 
     // The provider marks every value as sensitive, which would hide the output of the steps.
     const values = new TerraformLocal(this, "values", Fn.jsondecode(Fn.nonsensitive(this.source.getStringAttribute("value"))));
+    this.values = `local.${values.friendlyUniqueId}`;
+    this.additions = `\${try(${this.values}.additions, "")}`;
     const field = (name: keyof PublishedTeam) => Token.asString(propertyAccess(values.expression, [name]));
     this.routing = {
       domain: field("domain"),
@@ -43,6 +51,11 @@ export class PublishedValues extends Construct {
       fix: "add one with the account and the region of the cluster",
     };
     checkLater(scope, () => ({ errors: providerFor(this, this.source) === undefined ? [noProvider] : [] }));
+  }
+
+  /** Terraform expression of a list of the share. It fails if the platform does not publish that list. */
+  public allowed(list: AllowedList): string {
+    return `${this.values}.allowed.${list}`;
   }
 
   /** Makes the plan fail if this value is empty. */

@@ -1,13 +1,18 @@
-// The machine enforces a team's share. These checks only report the usual refusals before an apply.
+// The limits that are the same for all teams. The machine enforces them, and these checks report them during synthesis.
+import { TeamAction } from "../../contracts/teams/call";
 import { MAX_REQUEST_SECONDS } from "../../contracts/teams/request";
 import { ConfigurationError, ErrorDetails, throwAll } from "../../core/errors";
 import { isUnresolved } from "../../machine/unresolved";
 import { MarathonApplicationProps } from "../../marathon";
+import { CATALOGUE } from "../../marathon/applications/application-catalogue";
 import { MetronomeJobProps } from "../../metronome";
+import { CATALOGUE as JOB_CATALOGUE } from "../../metronome/jobs/job-catalogue";
+import { isWholeMatch, TABLE, Violation, violationsOf } from "./request-rules";
 
 export type TeamApplicationProps = Omit<MarathonApplicationProps, "marathon">;
 export type TeamJobProps = Omit<MetronomeJobProps, "metronome">;
 
+/** By property. */
 const FIXES: Readonly<Record<string, string | undefined>> = {
   pool: "remove it, and ask the platform to set pool in addTeam()",
   secrets: "use secretEnv",
@@ -17,84 +22,75 @@ const FIXES: Readonly<Record<string, string | undefined>> = {
   user: "set USER in the image",
   readinessChecks: "use healthCheckPath",
   "healthChecks.port": "use portIndex",
-  "a health check that Marathon runs": "use a protocol that starts with MESOS_",
-  "a label that starts with traefik.": "use routes",
   "Secret.fromFile() in secretEnv": "use Secret.fromParameter()",
 };
 
+/** Checks what the request does not show as the user wrote it. */
 export function checkTeamApplication(path: string, team: string, props: TeamApplicationProps): void {
-  const { id, container = {}, routes = [], healthChecks = [], labels = {}, dependencies = [] } = props;
-  const { docker, portMappings = [] } = container;
+  const { id, container = {}, routes = [], force } = props;
   const features = {
     ...commonFeatures(props),
-    ...pick(props, "acceptedResourceRoles", "executor", "executorResources", "fetch", "force", "readinessChecks", "role"),
-    ...pick(props, "check", "tty"),
-    "container.volumes": container.volumes,
-    "container.linuxInfo": container.linuxInfo,
-    "container.docker.parameters": docker?.parameters,
-    "container.docker.privileged": docker?.privileged,
-    "container.docker.pullConfig": docker?.pullConfig,
-    "container.portMappings.hostPort": portMappings.some(({ hostPort }) => hostPort),
-    "container.portMappings.servicePort": portMappings.some(({ servicePort }) => servicePort),
+    force,
     "routes.tcpPort": routes.some(({ tcpPort }) => tcpPort),
-    "routes.middlewares": routes.flatMap(({ middlewares = [] }) => middlewares),
-    "healthChecks.port": healthChecks.some(({ port }) => port),
-    "a health check that Marathon runs": healthChecks.some(({ protocol = "" }) => /^(HTTPS?|TCP)$/.test(protocol)),
-    "a label that starts with traefik.": Object.keys(labels).some((name) => /^traefik\./i.test(name)),
+    "routes.middlewares": routes.some(({ middlewares = [] }) => middlewares.length > 0),
   };
-
   report(path, [
-    ...foreignIds("id", `/${team}/`, [id]),
-    ...foreignIds(
-      "the ID of a dependency",
-      `/${team}/`,
-      dependencies.map(({ applicationId }) => applicationId),
-    ),
-    ...containerErrors(props, docker !== undefined && container.type !== "MESOS"),
+    ...foreignId(`/${team}/`, id),
+    ...containerErrors(props, container.docker !== undefined && container.type !== "MESOS"),
     ...timeoutErrors(props),
+    ...labelErrors(props),
     ...unavailable(features, "addApplication()"),
   ]);
 }
 
 export function checkTeamJob(path: string, team: string, props: TeamJobProps): void {
-  const { id, docker } = props;
-  const features = {
-    ...commonFeatures(props),
-    ...pick(props, "artifacts", "dependencies", "volumes"),
-    "docker.parameters": docker?.parameters,
-    "docker.privileged": docker?.privileged,
-  };
-
   report(path, [
-    ...foreignIds("id", `${team}.`, [id]),
-    ...containerErrors(props, docker !== undefined),
+    ...foreignId(`${team}.`, props.id),
+    ...containerErrors(props, props.docker !== undefined),
     ...timeoutErrors(props),
-    ...unavailable(features, "addJob()"),
+    ...unavailable(commonFeatures(props), "addJob()"),
   ]);
 }
 
-function commonFeatures({ pool, gpus, user, secrets = {}, secretEnv = {} }: TeamApplicationProps | TeamJobProps): object {
+/** Checks a finished request against the table. */
+export function requestErrors(request: TeamAction, team: string): ErrorDetails[] {
+  const isJob = request.action.endsWith("-job");
+  return [...violationsOf(request, team).map((each) => describe(each, isJob)), ...memLimitErrors(request)];
+}
+
+function describe({ field, must, got }: Violation, isJob: boolean): ErrorDetails {
+  const [catalogue, method] = isJob ? [JOB_CATALOGUE, "addJob()"] : [CATALOGUE, "addApplication()"];
+  const place = field.replace(/^(definition|job)\./, "");
+  const property = catalogue.propertyOf(place);
+  if (must === undefined) {
+    return notAvailable(property, method);
+  }
+  const units: Record<string, string | undefined> = { duration: " seconds", bytes: " MiB" };
+  return {
+    what: `${property} of a team must ${must}${units[catalogue.row(place)?.type ?? ""] ?? ""}`,
+    got,
+    fix: `change it, or ask the platform to run this with its own ${method}`,
+  };
+}
+
+function memLimitErrors(request: TeamAction): ErrorDetails[] {
+  const definition = request.action === "deploy-application" ? request.definition : {};
+  const { mem = CATALOGUE.defaultOf("mem"), resourceLimits } = definition as { mem?: number; resourceLimits?: { mem?: number } };
+  const most = TABLE.memLimitFactor * Number(mem);
+  const what = `resourceLimits.mem of a team must be at most ${TABLE.memLimitFactor} times mem, which is ${most} MiB`;
+  return (resourceLimits?.mem ?? 0) > most ? [{ what, got: resourceLimits?.mem, fix: "raise mem, or lower the limit" }] : [];
+}
+
+function commonFeatures({ pool, secretEnv = {} }: TeamApplicationProps | TeamJobProps): object {
   return {
     pool,
-    gpus,
-    user,
-    secrets: Object.keys(secrets),
     "Secret.fromFile() in secretEnv": Object.values(secretEnv).some(({ _reference }) => _reference.kind === "file"),
   };
 }
 
-function pick<Props>(props: Props, ...names: Array<keyof Props>): object {
-  return Object.fromEntries(names.map((name) => [name, props[name]]));
-}
-
-function foreignIds(property: string, prefix: string, ids: readonly string[]): ErrorDetails[] {
-  return ids
-    .filter((id) => isUnresolved(id) || !id.startsWith(prefix))
-    .map((got) => ({
-      what: `${property} must be a literal that starts with the team's prefix ${prefix}`,
-      got,
-      fix: `use an ID such as ${prefix}worker`,
-    }));
+function foreignId(prefix: string, id: string): ErrorDetails[] {
+  const what = `id must be a literal that starts with the team's prefix ${prefix}`;
+  return isUnresolved(id) || !id.startsWith(prefix) ? [{ what, got: id, fix: `use an ID such as ${prefix}worker` }] : [];
 }
 
 function containerErrors({ networks = [] }: TeamApplicationProps | TeamJobProps, usesDocker: boolean): ErrorDetails[] {
@@ -115,13 +111,29 @@ function timeoutErrors({ timeout }: TeamApplicationProps | TeamJobProps): ErrorD
   return got > MAX_REQUEST_SECONDS ? [{ what, got, fix: "shorten it" }] : [];
 }
 
-function unavailable(features: object, method: string): ErrorDetails[] {
-  return Object.entries(features)
-    .filter(([, value]) => (Array.isArray(value) ? value.length > 0 : Boolean(value)))
-    .map(([name]) => ({
-      what: `${name} is not available to a team`,
-      fix: FIXES[name] ?? `remove it, or ask the platform to run this with its own ${method}`,
+/** In the request, the user's labels are beside those of the routes. */
+function labelErrors({ id, labels = {} }: TeamApplicationProps): ErrorDetails[] {
+  const route = id.slice(1).replace(/[^a-z0-9-]/g, "_");
+  const sticky = TABLE.stickyLabels.replace("<route>", `${route}_[0-9]{1,3}`);
+  const reserved = new RegExp(`^(?:${TABLE.reservedLabels})`, "i");
+  return Object.entries(labels)
+    .filter(([name, value]) => reserved.test(name) && !isWholeMatch(sticky, `${name}=${value}`))
+    .map(([got]) => ({
+      what: `labels of a team must not start with ${TABLE.reservedLabels.replaceAll("|", " or ")}, except for sticky cookies`,
+      got,
+      fix: `use routes, set traefik.http.services.${route}_0.loadbalancer.sticky.cookie to "true", or ask the platform to run this application`,
     }));
+}
+
+function unavailable(features: object, method: string): ErrorDetails[] {
+  return Object.entries(features).flatMap(([name, value]) => (value ? notAvailable(name, method) : []));
+}
+
+function notAvailable(property: string, method: string): ErrorDetails {
+  return {
+    what: `${property} is not available to a team`,
+    fix: FIXES[property] ?? `remove it, or ask the platform to run this with its own ${method}`,
+  };
 }
 
 function report(path: string, errors: readonly ErrorDetails[]): void {

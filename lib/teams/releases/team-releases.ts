@@ -1,16 +1,20 @@
 import { Construct } from "constructs";
 import { TeamLocal, TeamNames } from "../../contracts/teams/call";
+import { checkLater } from "../../core/check-later";
 import { ConfigurationError } from "../../core/errors";
 import { TerraformLocal, TerraformStack } from "../../core/terraform";
+import { WarningDetails } from "../../core/warning-ids";
 import { MarathonApplication } from "../../marathon";
 import { MetronomeJob } from "../../metronome";
 import { createAfter, orderStacks, setOwner } from "../../terraform/stack-order";
 import { checkOptions, claimKey, Deployment, DeploymentStep, FrameworkApi } from "../../workloads/framework-api";
+import { otherCredentialsIn } from "../../workloads/needs/task-role-checks";
 import { RemovalPolicy } from "../../workloads/removal-policy";
 import { StepOrder } from "../../workloads/step-order";
 import { MesosTeam } from "../mesos-team";
 import { PublishedValues } from "./published-values";
 import { APPLICATION_REQUESTS, JOB_REQUESTS, Requests } from "./requests";
+import { shareConditions, ShareUses } from "./share-conditions";
 import { TeamFrameworks, teamFrameworks } from "./team-frameworks";
 import { checkTeamApplication, checkTeamJob, TeamApplicationProps, TeamJobProps } from "./team-limits";
 import { TeamSteps } from "./team-steps";
@@ -39,7 +43,7 @@ export class TeamReleases extends Construct {
   private readonly owners = new Map<string, string>();
 
   /** By the ID of the application or the job. */
-  private readonly taskRoles = new Map<string, string | undefined>();
+  private readonly uses = new Map<string, ShareUses>();
 
   private constructor(
     stack: TerraformStack,
@@ -60,13 +64,13 @@ export class TeamReleases extends Construct {
 
   public addApplication(scope: Construct, id: string, props: TeamApplicationProps, taskRole?: string): MarathonApplication {
     checkTeamApplication(`${scope.node.path}/${id}`, this.names.teamName, props);
-    this.taskRoles.set(props.id, taskRole);
+    this.uses.set(props.id, { ...props, taskRole });
     return new MarathonApplication(scope, id, { ...props, marathon: this.frameworks.marathon });
   }
 
   public addJob(scope: Construct, id: string, props: TeamJobProps, taskRole?: string): MetronomeJob {
     checkTeamJob(`${scope.node.path}/${id}`, this.names.teamName, props);
-    this.taskRoles.set(props.id, taskRole);
+    this.uses.set(props.id, { ...props, taskRole });
     this.published.require("metronome");
     return new MetronomeJob(scope, id, { ...props, metronome: this.frameworks.metronome });
   }
@@ -90,18 +94,27 @@ export class TeamReleases extends Construct {
     checkOptions(scope.node.path, dependsOn, removalPolicy);
     claimKey(this.owners, key, scope.node.path);
 
-    const taskRole = this.taskRoles.get(id);
+    const uses = this.uses.get(id) ?? { id };
+    const { taskRole } = uses;
+    checkLater(scope, () => ({ warnings: [ignoredRole(uses)] }));
     const step = this.steps.add(scope, constructId, {
       key,
       values: () => (taskRole === undefined ? values() : { ...values(), taskRole }),
       request: () => ({ ...requests.deploy(deployment), taskRole }),
       removal: () => ({ ...requests.remove(deployment), retain: removalPolicy === RemovalPolicy.RETAIN }),
+      conditions: shareConditions(scope.node.path, this.names.teamName, this.published, uses),
     });
 
     setOwner(step, scope);
     createAfter(step, [...after, ...dependsOn]);
     return { step, cleanup: this, hasCycle: !this.order.add(id, step, dependencies) };
   }
+}
+
+function ignoredRole({ taskRole, env, secretEnv }: ShareUses): WarningDetails | undefined {
+  const variable = taskRole && otherCredentialsIn(Object.keys({ ...env, ...secretEnv }));
+  const what = `taskRoleName has no effect beside the variable ${variable}, which AWS's SDKs prefer`;
+  return variable ? { id: "team-ignores-role", what, fix: "remove one of them" } : undefined;
 }
 
 /** A plan reads the team's parameter, so that must exist first. */

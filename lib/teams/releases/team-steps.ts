@@ -18,6 +18,8 @@ import { lazyTemplate, lazyValue, quotedTemplate, referencesInJson } from "../..
 import { escapeTemplate } from "../../terraform/template-text";
 import { sharedText } from "../../terraform/texts/shared-texts";
 import { PublishedValues } from "./published-values";
+import { Preconditions } from "./share-conditions";
+import { requestErrors } from "./team-limits";
 
 /** The functions are called during synthesis. */
 export interface TeamStep {
@@ -27,6 +29,7 @@ export interface TeamStep {
   readonly values: () => SettingValues;
   readonly request: () => TeamAction;
   readonly removal: () => TeamAction;
+  readonly conditions: Preconditions;
 }
 
 /** The variables that a removal reads from the state, in addition to its request. */
@@ -58,9 +61,9 @@ export class TeamSteps {
   }
 
   public add(scope: Construct, id: string, step: TeamStep): TerraformResource {
-    const { key, values, request } = step;
+    const { key, values, request, conditions } = step;
     this.steps.push(step);
-    checkLater(scope, () => ({ errors: [sizeError(key, request())] }));
+    checkLater(scope, () => ({ errors: [...requestErrors(request(), this.names.teamName), sizeError(key, request())] }));
 
     const fixed = {
       ...this.awsVariables,
@@ -71,8 +74,10 @@ export class TeamSteps {
       REQUEST: compressed(request),
     };
     const environment = Token.asStringMap(lazyValue(() => ({ ...fixed, ...requestVariables(this.names, request()) })));
+    const { arn, additions } = this.published;
     const resource = new NullResource(scope, id, {
-      triggers: Token.asStringMap(lazyValue(() => valueTriggers({ ...values(), team: this.published.arn }))),
+      triggers: Token.asStringMap(lazyValue(() => ({ ...valueTriggers({ ...values(), team: arn }), share: additions }))),
+      lifecycle: conditions.length === 0 ? undefined : { precondition: conditions },
       provisioners: [{ ...LOCAL_PROGRAM, environment }],
     });
     // Even a failed release must be removed later.

@@ -48,6 +48,13 @@ export class DefinitionCatalogue {
     return this.rows.find((row) => row.field === field);
   }
 
+  /** Returns the name by which users set a field, such as `healthChecks.interval`. */
+  public propertyOf(field: string): string {
+    // Properties of a job are beside those of its `run`, and `ucr.image.id` is the property `ucr.image`.
+    const names = field.replace(/^run\.|\[\]/g, "").split(".");
+    return [...new Set([...names.slice(0, -1), this.row(field)?.property ?? names.at(-1)])].join(".");
+  }
+
   /** Returns the default of a field, unless it depends on the version. */
   public defaultOf(field: string): Json | undefined {
     const rows = this.rows.filter((row) => row.field === field);
@@ -131,7 +138,7 @@ export function valueTypeOf({ type, constraint = {} }: DefinitionField): ValueTy
     case "double":
       return number({ min, max });
     case "duration":
-      return seconds(min);
+      return seconds(min, max);
     case "int":
       return integer({ min, max });
     case "string":

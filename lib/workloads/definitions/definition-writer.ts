@@ -64,9 +64,7 @@ export class DefinitionWriter {
     }
     const { property = "", type, written } = row;
     const value = values[property];
-    // Properties of a job are beside those of its `run`, and `ucr.image.id` is the property `ucr.image`.
-    const names = field.replace(/^run\.|\[\]/g, "").split(".");
-    const label = [...new Set([...names.slice(0, -1), property])].join(".");
+    const label = this.reader.catalogue.propertyOf(field);
     if (type === "map") {
       return this.texts(label, value as Texts);
     }

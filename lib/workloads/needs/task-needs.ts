@@ -18,6 +18,8 @@ export interface TaskNeedsProps {
   readonly kind: TaskKind;
   readonly id: string;
   readonly requirements: AgentRequirements;
+  /** Pools that can still have tasks of an earlier definition. They keep what those need. */
+  readonly formerPools?: readonly IMesosAgentPool[];
   /** Only for the Docker engine. */
   readonly dockerTask?: DockerTask;
   /** The JSON that the step reads during synthesis. It is changed in place. */
@@ -60,6 +62,7 @@ export class TaskNeeds {
     this.requirements = props.requirements;
     this.dockerTask = props.dockerTask;
     this.step = props.step;
+    props.formerPools?.forEach((pool) => this.matches.set(pool, true));
     this.definition = new DefinitionEditor(props.kind, props.definition);
     this.env = this.definition.variableNames;
   }

@@ -12,8 +12,10 @@ import type { TaskNeeds } from "./task-needs";
 
 const OTHER_POOL = "set `pool` to a different pool";
 
-/** With one of these variables, SDKs would not use the role. */
-const OTHER_CREDENTIALS = ["AWS_ACCESS_KEY_ID", "AWS_WEB_IDENTITY_TOKEN_FILE", CREDENTIALS_VARIABLE];
+/** The name of a variable with which SDKs would not use a role. */
+export function otherCredentialsIn(names: readonly string[]): string | undefined {
+  return ["AWS_ACCESS_KEY_ID", "AWS_WEB_IDENTITY_TOKEN_FILE", CREDENTIALS_VARIABLE].find((name) => names.includes(name));
+}
 
 /** Why an agent could not recognize the tasks of a workload, or why they would not use their role. */
 export function workloadError({
@@ -45,7 +47,7 @@ export function workloadError({
     };
   }
 
-  const variable = OTHER_CREDENTIALS.find((name) => env.includes(name));
+  const variable = otherCredentialsIn(env);
   if (variable !== undefined) {
     return {
       what: `taskRole cannot be combined with the variable ${variable}, because SDKs would ignore the role`,

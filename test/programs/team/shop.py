@@ -12,6 +12,8 @@ Json = dict[str, Any]
 SECRET_PREFIX = "arn:aws:secretsmanager:eu-west-1:123456789012:secret:shop/"
 POOL = ["pool", "LIKE", "teams"]
 ROLE_VARIABLES = {"ROLE_TOKEN": "token", "AWS_REGION": "eu-west-1", "AWS_DEFAULT_REGION": "eu-west-1"}
+PREFIX = {"key": "variable-prefix", "value": "team_"}
+FEWEST_PROCESSES = {"key": "pids-limit", "value": "256"}
 BRIDGE = [{"mode": "container/bridge"}]
 
 SHARE: Json = {
@@ -22,12 +24,12 @@ SHARE: Json = {
     "publicHosts": ["shop.example.com", "shop-web-api.example.com"],
     "parameterPrefixes": ["/apps/shop/", "/shared/"],
     "secretArnPrefixes": [SECRET_PREFIX],
-    "reservedVariables": "PATH|LD_.*",
+    "variablePrefix": "team_",
     "taskRoles": {"worker": {}, "api": ROLE_VARIABLES},
     "constraints": [POOL],
     "dockerParameters": [],
     "spreads": True,
-    "marathon": {"client": {"endpoints": [ENDPOINT]}, "comparison": {"of": "marathon"}, "decided": ["cpus"]},
+    "marathon": {"client": {"endpoints": [ENDPOINT]}, "comparison": {"of": "marathon"}, "decided": ["cpus"], "maxDeployments": 100},
     "metronome": {"client": {"endpoints": ["http://metronome.invalid"]}, "comparison": {"of": "metronome"}},
 }
 

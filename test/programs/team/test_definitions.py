@@ -59,6 +59,7 @@ JOB = job_request(
 JOB["job"].update(description="Reports", labels={"owner": "shop"}, dependencies=[])
 
 ABSENT = object()
+LONGEST_TIMER = 248 * 24 * 3600
 
 
 def changed(place: str, value: Any) -> Json:
@@ -99,35 +100,57 @@ class Fields(GuardCase):
     def test_refuses_access_to_the_agent(self):
         for place, refused, allowed in [
             ("definition.container.type", ["MESOS"], '"DOCKER"'),
-            ("definition.container.docker.privileged", [True, 0], "false"),
-            ("definition.container.docker.parameters", [[{"key": "pid", "value": "host"}]], "[]"),
-            ("definition.container.volumes", [[{"hostPath": "/"}]], "[]"),
-            ("definition.container.portMappings[0].hostPort", [1, False], "0"),
-            ("definition.container.portMappings[0].servicePort", [1], "0"),
             ("definition.networks[0].mode", ["host"], '"container/bridge"'),
-            ("definition.gpus", [1], "0"),
+            ("job.run.networks[0].mode", ["host"], '"container/bridge"'),
             ("definition.healthChecks[0].protocol", ["HTTP"], '"MESOS_HTTP" or "MESOS_HTTPS" or "MESOS_TCP" or "COMMAND"'),
-            ("job.run.volumes", [[{"hostPath": "/"}]], "[]"),
-            ("job.dependencies", [[{"id": "shop.other"}]], "[]"),
         ]:
             self.assert_field(place, [], refused, f"be {allowed} for a team")
 
-    def test_numbers_have_ranges(self):
-        for place, most in [
-            ("definition.instances", 1000),
-            ("definition.taskKillGracePeriodSeconds", 3600),
-            ("definition.container.portMappings[0].containerPort", 65535),
+    def test_other_fields_can_only_have_their_defaults(self):
+        for place, accepted, refused in [
+            ("definition.container.docker.privileged", [False], [True, 0]),
+            ("definition.container.docker.parameters", [[]], [[{"key": "pid", "value": "host"}]]),
+            ("definition.container.volumes", [[]], [[{"hostPath": "/"}]]),
+            ("definition.container.portMappings[0].hostPort", [0], [1, False]),
+            ("definition.container.portMappings[0].servicePort", [0], [1]),
+            ("definition.gpus", [0], [1]),
+            ("definition.tty", [False], [True]),
+            ("definition.fetch", [[]], [[{"uri": "file:///a"}]]),
+            ("definition.user", [], ["root", None]),
+            ("definition.ipAddress", [], [{}]),
+            ("job.run.ucr", [], [{}]),
+            ("job.run.volumes", [[]], [[{"hostPath": "/"}]]),
+            ("job.dependencies", [[]], [[{"id": "shop.other"}]]),
         ]:
-            self.assert_field(place, [0, most], [-1, most + 1, 1.5], f"be a whole number from 0 to {most}")
+            message = place + " is not available to a team; remove it"
+            self.assert_values(lambda value, place=place: changed(place, value), accepted, refused, message)
 
-        self.assert_field("job.run.maxLaunchDelay", [], [-1, 2**31], "be a whole number from 0 to 2147483647")
-        self.assert_field("job.run.disk", [0, 0.5, 2**31 - 1], [-0.5, 2**31, True, "1"], "be a number from 0 to 2147483647")
+    def test_numbers_have_ranges(self):
+        for place, least, most in [
+            ("definition.instances", 0, 1000),
+            ("definition.taskKillGracePeriodSeconds", 0, 3600),
+            ("definition.container.portMappings[0].containerPort", 0, 65535),
+            ("definition.healthChecks[0].intervalSeconds", 1, 2**31 - 1),
+            ("definition.maxLaunchDelaySeconds", 0, LONGEST_TIMER),
+            ("job.run.maxLaunchDelay", 1, LONGEST_TIMER),
+            ("schedule.startingDeadlineSeconds", 1, LONGEST_TIMER),
+        ]:
+            self.assert_field(place, [least, most], [least - 1, most + 1, 1.5], f"be a whole number from {least} to {most}")
+
+        self.assert_field("definition.cpus", [0.001, 1024], [0, 1025, True, "1", float("nan")], "be a number from 0.001 to 1024")
+        self.assert_field("definition.mem", [], [0], "be a number from 1 to 33554432")
+        self.assert_field("definition.resourceLimits.mem", [], ["unlimited"], "be a number from 1 to 2147483647")
+
+    def test_the_limit_of_memory_is_near_the_request(self):
+        message = "resourceLimits.mem must be at most 8 times mem; raise mem"
+        self.assert_values(lambda mem: changed("definition.resourceLimits.mem", mem), [512], [513], message)
+        self.assert_values(lambda mem: application_request(resourceLimits={"mem": mem}), [1024], [1025], message)
 
     def test_lists_have_limits(self):
         for place, item, least, most in [
             ("definition.networks", BRIDGE[0], 1, 1),
             ("definition.container.portMappings", PORT, 0, 20),
-            ("definition.healthChecks", CHECK, 0, 10),
+            ("definition.healthChecks", CHECK, 0, 20),
             ("definition.constraints", ["hostname", "UNIQUE"], 0, 20),
             ("definition.constraints[0]", "zone", 2, 3),
             ("definition.args", "a", 0, 1000),
@@ -141,8 +164,7 @@ class Fields(GuardCase):
         for place, refused, form in [
             ("definition.container.docker.image", ["--privileged", "a b"], "the name of an image"),
             ("definition.killSelection", ["", "a b"], "a name of letters, digits, and _-"),
-            ("definition.constraints[0][1]", ["(a+)+"], "made of letters, digits, and _@.:/|-"),
-            ("definition.healthChecks[0].path", ["@other/", "/a b"], "a path that begins with a slash"),
+            ("definition.healthChecks[0].path", ["@other/", "/a b"], "a path of ASCII characters that begins with a slash"),
             ("definition.dependencies[0]", ["/other/db"], "a path below /shop/, of lowercase letters, digits, and dashes"),
             ("schedule.id", ["../a"], "a name of lowercase letters, digits, dashes, and dots"),
             ("schedule.cron", ["* * * * *\n"], "a cron expression"),
@@ -150,8 +172,13 @@ class Fields(GuardCase):
         ]:
             self.assert_field(place, [], refused, "be " + form)
 
+    def test_a_regular_expression_cannot_be_slow(self):
+        accepted, refused = ["eu-.*", r".+\.a|b.*"], ["", "(a+)+", ".*.*.*", "*", "a*", ".**", "\\", "a" * 1001]
+        form = "be made of letters, digits, and _@.:/|-, with at most two of .* and .+"
+        self.assert_field("job.run.placement.constraints[0].value", accepted, refused, form)
+
     def test_the_strategy_for_unreachable_instances_can_be_disabled(self):
-        self.assert_field("definition.unreachableStrategy", ["disabled"], ["enabled"], "be an object")
+        self.assert_field("definition.unreachableStrategy", ["disabled"], ["enabled"], 'be "disabled" for a team')
 
     def test_maps_have_a_limit(self):
         most, too_many = ({f"name{number}": "" for number in range(count)} for count in (1000, 1001))
@@ -162,17 +189,11 @@ class Variables(GuardCase):
     def with_value(self, value):
         return job_request(env={"KEY": value})
 
-    def test_refuses_odd_and_reserved_names(self):
-        reserved = "is reserved, because programs on the agent read it; set it in the image"
-        self.assert_results(
-            lambda name: refusal_of(job_request(env={name: "a"})),
-            [
-                ("_my.PATH-2", None),
-                ("A=B", "job.run.env.A=B must have a name of letters, digits, and _.-"),
-                ("PATH", "job.run.env.PATH " + reserved),
-                ("ld_preload", "job.run.env.ld_preload " + reserved),
-            ],
-        )
+    def test_accepts_every_name_that_docker_can_pass(self):
+        for name in ("PATH", "LD_PRELOAD", "Logging:Level", "_my.PATH-2", "a" * 250):
+            self.assertIsNone(refusal_of(job_request(env={name: "a"})))
+        for name in ("A=B", "A B", "", "a" * 251):
+            self.assertIn("must be named with up to 250 ASCII characters", refusal_of(job_request(env={name: "a"})))
 
     def test_a_value_is_a_string_or_one_secret(self):
         plain, parameter = {"unsafePlainText": "a"}, {"fromParameter": "/apps/shop/key"}
@@ -180,24 +201,34 @@ class Variables(GuardCase):
             self.with_value,
             ["a", plain, {**parameter, "jsonField": "a"}],
             [{}, {"jsonField": "a"}, {**plain, **parameter}],
-            "job.run.env.KEY must name exactly one secret",
+            "secretEnv.KEY must name exactly one secret",
         )
-        self.assertEqual(refusal_of(self.with_value(1)), "job.run.env.KEY must be a string without null characters")
+        self.assertEqual(refusal_of(self.with_value(1)), "job.run.env.KEY must be an object")
 
     def test_a_secret_belongs_to_the_team(self):
-        message = "job.run.env.KEY.%s must be one of the team's secrets (%s); ask the platform to add it to `secrets`"
+        message = "secretEnv.KEY must be one of the team's secrets (%s); ask the platform to add it to `secrets`"
         self.assert_values(
             lambda name: self.with_value({"fromParameter": name}),
-            ["/apps/shop/db/key", "/shared/a..b"],
-            ["/apps/shop2/key", "/apps/shop/../other", "/apps/shop/key:2", 1],
-            message % ("fromParameter", "/apps/shop/*, /shared/*"),
+            ["/apps/shop/db/key", "/shared/a..b", "/shared/..a"],
+            ["/apps/shop2/key"],
+            message % "/apps/shop/*, /shared/*",
         )
         self.assert_values(
-            lambda name: self.with_value({"fromSecretsManager": name}),
+            lambda name: application_request(env={"KEY": {"fromSecretsManager": name}}),
             [SECRET_PREFIX + "db-a1B2c3"],
-            [SECRET_PREFIX.replace("shop", "other") + "db", SECRET_PREFIX + "db:stage"],
-            message % ("fromSecretsManager", SECRET_PREFIX + "*"),
+            [SECRET_PREFIX.replace("shop", "other") + "db"],
+            message % (SECRET_PREFIX + "*"),
+        )
+        self.assertEqual(refusal_of(self.with_value({"fromParameter": "/a"}), parameterPrefixes=[]), message % "none")
+
+    def test_a_secret_has_no_parent_and_no_version(self):
+        self.assert_values(
+            lambda name: self.with_value({"fromParameter": name}),
+            [],
+            ["/apps/shop/../other", "/apps/shop/..", "/apps/shop/key:2", 1],
+            "job.run.env.KEY.fromParameter must be a parameter's path, without a version",
         )
         self.assertEqual(
-            refusal_of(self.with_value({"fromParameter": "/a"}), parameterPrefixes=[]), message % ("fromParameter", "none")
+            refusal_of(self.with_value({"fromSecretsManager": SECRET_PREFIX + "db:stage"})),
+            "job.run.env.KEY.fromSecretsManager must be a secret's ARN, without a version",
         )

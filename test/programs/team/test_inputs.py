@@ -1,13 +1,14 @@
 import copy
 
 from program_case import ENDPOINT, ProgramCase
-from shop import POOL, ROLE_VARIABLES, SCHEDULE, SHARE, application_request, job_request
+from shop import FEWEST_PROCESSES, POOL, ROLE_VARIABLES, SCHEDULE, SHARE, application_request, container, job_request
 
 from programs.team.inputs import program_input
 
 MARATHON = {"endpoints": [ENDPOINT], "comparison": {"of": "marathon"}, "kind": "apps", "force": False, "merges": False}
 METRONOME = {"endpoints": ["http://metronome.invalid"], "comparison": {"of": "metronome"}}
 LOGS = [{"key": "log-driver", "value": "awslogs"}]
+LIMITED = {"image": "shop:1", "parameters": [FEWEST_PROCESSES]}
 
 
 class Inputs(ProgramCase):
@@ -15,7 +16,7 @@ class Inputs(ProgramCase):
         copied = {"id": "/shop/api", "seconds": 300, "maxSeconds": 900, "path": "shop/Api", "rollback": True}
         request = application_request({**copied, "addresses": ["https://shop.corp"], "autoscaled": True})
         added = {
-            "definition": {**request["definition"], "constraints": [POOL]},
+            "definition": {**request["definition"], "constraints": [POOL], "container": container(docker=LIMITED)},
             "decided": {"/shop/api": ["cpus"]},
             "addresses": {"/shop/api": ["https://shop.corp"]},
             "autoscaled": ["/shop/api"],
@@ -37,7 +38,7 @@ class Inputs(ProgramCase):
         options = {"id": "shop.report", "seconds": 300, "schedule": SCHEDULE}
         self.assertEqual(
             program_input(SHARE, job_request(options, placement={"constraints": [own]})),
-            {**options, **METRONOME, "stopCurrentJobRuns": False, "job": job_request(placement=placement)["job"]},
+            {**options, **METRONOME, "stopCurrentJobRuns": False, "job": job_request(placement=placement, docker=LIMITED)["job"]},
         )
 
     def test_a_removal_gets_its_advice(self):
@@ -67,9 +68,15 @@ class Inputs(ProgramCase):
         before = copy.deepcopy(requests)
         application, job = (program_input(share, request) for request in requests)
 
-        self.assertEqual(application["definition"]["container"]["docker"]["parameters"], LOGS)
-        self.assertEqual(job["job"]["run"]["docker"]["parameters"], LOGS)
+        self.assertEqual(application["definition"]["container"]["docker"]["parameters"], [*LOGS, FEWEST_PROCESSES])
+        self.assertEqual(job["job"]["run"]["docker"]["parameters"], [*LOGS, FEWEST_PROCESSES])
         self.assertEqual(requests, before)
+
+    def test_the_limit_of_processes_grows_with_the_memory(self):
+        self.assert_results(
+            lambda mem: program_input(SHARE, job_request(mem=mem))["job"]["run"]["docker"]["parameters"][0]["value"],
+            [(32, "256"), (512.5, "2050"), (2**25, "1048576")],
+        )
 
     def constraints(self, team_spreads, platform_spreads, fields):
         request = application_request({"spreads": team_spreads}, **fields)

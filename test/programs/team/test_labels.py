@@ -9,7 +9,7 @@ RULE_OF_1 = "traefik.route0.frontend.rule"
 NOT_AVAILABLE = "%s is not available to a team; use `routes`, without middlewares and tcpPort"
 NO_INDEX = "%s must be the index of one of the application's ports"
 ODD_RULE = "%s must have one host and at most one path; use `routes`"
-FOREIGN_HOST = "%s has the host %s, which is not one of the team's; ask the platform to add it to `%s`"
+FOREIGN_HOST = "routes has the host %s, which is not one of the team's; ask the platform to add it to `%s`"
 
 
 def refusal(labels: Json, **share: object) -> str | None:
@@ -25,8 +25,8 @@ def router(**fields: str) -> Json:
 
 class Labels(ProgramCase):
     def test_reserves_the_labels_of_the_platform_in_any_letter_case(self):
-        self.assertIsNone(refusal({"owner": "shop", "not.traefik": "a"}))
-        self.assertEqual(refusal({"a b": ""}), "a b must be named with letters, digits, and _./-")
+        self.assertIsNone(refusal({"owner": "shop", "not.traefik": "a", "team:owner": "a"}))
+        self.assertEqual(refusal({"a b": ""}), "a b must be named with up to 400 ASCII characters, without spaces")
 
         for name in [
             "Traefik.enable",
@@ -37,6 +37,14 @@ class Labels(ProgramCase):
             "traefik.http.routers.other_0.rule",
         ]:
             self.assertEqual(refusal({name: "true"}), NOT_AVAILABLE % name)
+
+    def test_an_application_can_have_sticky_cookies_on_its_own_services(self):
+        cookie = "traefik.http.services.shop_web_api_0.loadbalancer.sticky.cookie"
+        accepted = {cookie: "true", cookie + ".name": "id", cookie + ".httpOnly": "true", cookie + ".sameSite": "lax"}
+        self.assertIsNone(refusal({**accepted, "traefik.backend.loadbalancer.stickiness": "true"}))
+
+        for name, value in [(cookie.replace("api_0", "0"), "true"), (cookie + ".secure", "yes"), (cookie + ".name=a", "b")]:
+            self.assertEqual(refusal({name: value}), NOT_AVAILABLE % name)
 
     def test_switches_have_fixed_values(self):
         self.assert_results(
@@ -91,20 +99,20 @@ class Labels(ProgramCase):
             self.assertIsNone(refusal({**router(rule=f"Host(`{host}`)"), RULE_OF_1: "Host:" + host}), host)
 
         for host in ("myshop.corp", "shop.example.com", "shop2-api.apps.internal", "shop-api.other.apps.internal", "a" * 254):
-            self.assertEqual(refusal(router(rule=f"Host(`{host}`)")), FOREIGN_HOST % (ROUTER + "rule", host[:253], "hosts"))
-            self.assertEqual(refusal({RULE_OF_1: "Host:" + host}), FOREIGN_HOST % (RULE_OF_1, host[:253], "hosts"))
+            self.assertEqual(refusal(router(rule=f"Host(`{host}`)")), FOREIGN_HOST % (host[:253], "hosts"))
+            self.assertEqual(refusal({RULE_OF_1: "Host:" + host}), FOREIGN_HOST % (host[:253], "hosts"))
 
     def test_a_public_host_must_be_listed(self):
         self.assertIsNone(refusal(router(entrypoints="public", rule="Host(`shop.example.com`)")))
 
         for host in ("shop.corp", "shop-api.apps.internal"):
             labels = router(entrypoints="public", rule=f"Host(`{host}`)")
-            self.assertEqual(refusal(labels), FOREIGN_HOST % (ROUTER + "rule", host, "publicHosts"))
+            self.assertEqual(refusal(labels), FOREIGN_HOST % (host, "publicHosts"))
 
     def test_the_default_public_host_must_be_listed_too(self):
         labels = router(entrypoints="public")
         self.assertIsNone(refusal(labels))
         self.assertIsNone(refusal(router(entrypoints="http,https"), publicHosts=[]))
         self.assertEqual(
-            refusal(labels, publicHosts=[]), FOREIGN_HOST % (ROUTER + "entrypoints", "shop-web-api.example.com", "publicHosts")
+            refusal(labels, publicHosts=[]), FOREIGN_HOST % ("shop-web-api.example.com", "publicHosts")
         )

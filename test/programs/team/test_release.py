@@ -7,7 +7,7 @@ from typing import Any
 from unittest import mock
 
 from program_case import ProgramCase
-from shop import SHARE, application_request, job_request
+from shop import PREFIX, SHARE, application_request, job_request
 
 from programs.team import release
 
@@ -24,6 +24,8 @@ class Serving(ProgramCase):
     def setUp(self):
         super().setUp()
         self.programs = mock.Mock()
+        self.wait = mock.Mock()
+        self.patch("programs.team.release.wait_for_deployment", self.wait)
         for name in PROGRAMS:
             self.patch("programs.team.release." + name, getattr(self.programs, name))
 
@@ -47,6 +49,33 @@ class Serving(ProgramCase):
                 ({"action": "remove-job", **JOB}, ["remove_job"]),
             ],
         )
+
+    def test_a_release_waits_for_a_free_deployment(self):
+        self.wait.side_effect = SystemExit
+        self.assertRaises(SystemExit, self.serve, application_request())
+        self.assertEqual((self.wait.call_args.args[2], self.programs.mock_calls), ("/shop/api", []))
+
+    def test_each_variable_gets_the_prefix_including_secrets_and_those_of_the_role(self):
+        env = {"PATH": "/app", "team_A": "a", "KEY": {"unsafePlainText": "the password"}}
+        renamed = {"team_PATH": "/app", "team_team_A": "a", "team_KEY": "the password"}
+
+        self.serve(application_request(env=env))
+        step = self.programs.deploy.call_args.args[0]
+        self.assertEqual(step.config["definition"]["env"], renamed)
+        self.assertIn(PREFIX, step.config["definition"]["container"]["docker"]["parameters"])
+        step.mask.learn({"env": {"team_KEY": "a former one"}})
+        self.assertEqual(step.hide("the password, a former one"), "(secret), (secret)")
+
+        self.serve(job_request({"taskRole": "api"}, env=env))
+        run = self.programs.deploy_job.call_args.args[0].config["job"]["run"]
+        self.assertEqual(set(run["env"]), {*renamed, "team_ROLE_TOKEN", "team_AWS_REGION", "team_AWS_DEFAULT_REGION"})
+        self.assertIn(PREFIX, run["docker"]["parameters"])
+
+    def test_variables_keep_their_names_in_a_share_without_a_prefix(self):
+        self.receive(job_request(env={"A": "a"}), {**SHARE, "variablePrefix": ""})
+        release.serve_team()
+        run = self.programs.deploy_job.call_args.args[0].config["job"]["run"]
+        self.assertEqual((run["env"], [each["key"] for each in run["docker"]["parameters"]]), ({"A": "a"}, ["pids-limit"]))
 
     def test_keeps_what_is_retained(self):
         self.assertEqual(self.serve({"action": "remove-job", **JOB, "retain": True}), [])

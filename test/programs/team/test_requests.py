@@ -112,7 +112,7 @@ class Actions(GuardCase):
         self.assert_values(lambda value: {**RUN, "seconds": value}, [1, 21600], [0, 21601, 1.0, True, "1"], message)
 
     def test_names_the_roles_of_the_team(self):
-        message = "taskRole must be one of the team's roles (%s); ask the platform to call addTaskRole()"
+        message = "taskRoleName must be one of the team's roles (%s); ask the platform to call addTaskRole()"
         self.assertEqual(refusal_of(job_request({"taskRole": "admin"})), message % "api, worker")
         self.assertEqual(refusal_of(application_request({"taskRole": "api"}), taskRoles={}), message % "none")
 

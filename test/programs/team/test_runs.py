@@ -2,7 +2,7 @@ import subprocess
 from typing import Any
 
 from program_case import LOST, ProgramCase, in_turn, new_step
-from shop import BRIDGE, POOL, SHARE, Json, container
+from shop import BRIDGE, FEWEST_PROCESSES, POOL, PREFIX, SHARE, Json, container
 
 from programs.team.runs import one_off_definition, run_command, run_job
 
@@ -18,6 +18,7 @@ START_RUN, REMOVE_RUN = "POST /v2/apps", f"DELETE /v2/apps{RUN}?force=true"
 FIND_JOB, POLL_JOB = "GET /v1/jobs/shop.report?embed=schedules", "GET /v1/jobs/shop.report?embed=history"
 START_JOB = "POST /v1/jobs/shop.report/runs"
 
+DEPLOYMENTS = "GET /v2/deployments"
 NOT_FOUND = (404, {})
 UNKNOWN = "%s, so the result is unknown; check what the run has done before you repeat it"
 
@@ -33,7 +34,6 @@ def running(*attempts: int) -> Json:
 class Definition(ProgramCase):
     def test_copies_resources_and_variables_but_no_privileges(self):
         copied = {
-            "env": {"A": "b"},
             "cpus": 1,
             "mem": 64,
             "disk": 5,
@@ -43,6 +43,7 @@ class Definition(ProgramCase):
         docker = {"image": "shop:1", "forcePullImage": True}
         application = {
             **copied,
+            "env": {"A": "b"},
             "user": "root",
             "instances": 4,
             "labels": {"traefik.enable": "true"},
@@ -58,16 +59,23 @@ class Definition(ProgramCase):
             {
                 **copied,
                 "id": RUN,
+                "env": {"team_A": "b"},
                 "instances": 1,
                 "labels": {"traefik.enable": "false", "mesos-constructs.run": "/shop/api"},
                 "networks": BRIDGE,
                 "constraints": [["rack", "IS", "a"], POOL],
-                "container": container(docker=docker, portMappings=[]),
+                "container": container(docker={**docker, "parameters": [FEWEST_PROCESSES, PREFIX]}, portMappings=[]),
                 "unreachableStrategy": "disabled",
                 "backoffSeconds": 3600,
                 "maxLaunchDelaySeconds": 3600,
             },
         )
+
+    def test_variables_get_the_prefix_only_once(self):
+        released = container(docker={"image": "shop:1", "parameters": [PREFIX]})
+        application = {**APPLICATION, "container": released, "env": {"team_A": "a", "team_team_B": "b", "BY_HAND": "c"}}
+        env = one_off_definition(SHARE, ASKED, application)["env"]
+        self.assertEqual(env, {"team_A": "a", "team_team_B": "b", "team_BY_HAND": "c"})
 
     def test_pulls_only_if_the_application_does(self):
         self.assertIs(one_off_definition(SHARE, ASKED, APPLICATION)["container"]["docker"]["forcePullImage"], False)
@@ -94,6 +102,7 @@ class Commands(ProgramCase):
         self.answers = {
             READ_APPLICATION: {"app": APPLICATION},
             FIND_RUN: NOT_FOUND,
+            DEPLOYMENTS: [],
             START_RUN: (201, {}),
             POLL_RUN: in_turn({"app": {}}, running(1), ended("Container exited with status 199")),
             REMOVE_RUN: {},
@@ -119,10 +128,12 @@ class Commands(ProgramCase):
     def test_starts_and_removes_nothing_unless_the_application_fits(self):
         no_image = "Marathon has no application /shop/api with an image; deploy it first"
         moved = "the team's agents have changed since the last release of /shop/api; release it again first"
+        busy = "Marathon has 70 unfinished deployments; ask the platform to end some"
         for answers, message in [
             ({READ_APPLICATION: NOT_FOUND}, no_image),
             ({READ_APPLICATION: {"app": {"container": None}}}, no_image),
             ({READ_APPLICATION: {"app": {"container": container()}}}, moved),
+            ({DEPLOYMENTS: [{}] * 70}, f"{RUN} has not changed, because {busy}"),
             ({FIND_RUN: running(1)}, UNKNOWN % f"an earlier request has started {RUN}"),
         ]:
             with self.case(message):

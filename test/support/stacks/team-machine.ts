@@ -67,7 +67,10 @@ for encoded in given["requests"]:
     try:
         asked = decode_request(encoded)
         check_request(given["share"], asked)
-        log(json.dumps({"input": program_input(given["share"], asked)}))
+        built = program_input(given["share"], asked)
+        if "definition" in built or "job" in built:
+            add_prefix(built.get("definition") or built["job"]["run"], given["share"]["variablePrefix"])
+        log(json.dumps({"input": built}))
     except Refused as refusal:
         log(json.dumps({"refusal": "%s" % refusal}))
 `;

@@ -1,4 +1,5 @@
 import { Construct } from "constructs";
+import { usesOwnClient } from "../../containers/docker-feature";
 import { INodes } from "../../../nodes/nodes";
 import { flagValue } from "../../flags/resolve-flags";
 import { GuardedPort } from "../../security/local-firewall";
@@ -19,6 +20,8 @@ export interface PoolFacts {
   readonly workDir: string;
   /** The flag `docker_socket`, if it is set. */
   readonly dockerSocket?: string;
+  /** Whether its flags bypass the library's Docker client. */
+  readonly hasOwnDockerClient: boolean;
   /** The property, without its default. */
   readonly taskMetadata?: TaskMetadata;
   readonly isDedicated: boolean;
@@ -43,6 +46,7 @@ export function describePool(
     whyReplacementsCannotWait,
     workDir: model.workDir,
     dockerSocket: flagValue(model.flags, "docker_socket"),
+    hasOwnDockerClient: usesOwnClient(props.flags ?? {}),
     taskMetadata: props.taskMetadata,
     isDedicated: props.dedicated === true,
     isOnExistingHosts: nodes._machines.aws === undefined,
