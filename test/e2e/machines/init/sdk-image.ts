@@ -10,7 +10,7 @@ const IMAGE = `${IMAGES}:sdks`;
 /** These versions still support Node.js 20. */
 const NPM_PACKAGES = ["@aws-sdk/client-s3@3.1200.0", "@aws-sdk/client-sts@3.1193.0"];
 
-/** Writes one image with both SDKs into an OCI layout, as `sdks:python` and `sdks:node`. */
+/** Writes one image with both SDKs and the compiled `ask-credentials` into an OCI layout, as `sdks:python` and `sdks:node`. */
 export async function buildSdkImage(layout: string): Promise<void> {
   const podman = await Engine.find("podman");
   const options = [`--build-arg=BASE=${await baseImage(podman, DEBIAN)}`, "-f", join(__dirname, "images/sdks.Dockerfile")];
@@ -29,6 +29,7 @@ export async function buildSdkImage(layout: string): Promise<void> {
     ]);
     // Debian's Node.js is too old for the SDK.
     cpSync(process.execPath, join(folder, "bin/node"));
+    execFileSync("cc", ["-static", "-o", join(folder, "bin/ask-credentials"), join(__dirname, "images/ask-credentials.c")]);
     await podman.run("build", ...podman.limits, "--tag", IMAGE, ...options, folder);
   });
 

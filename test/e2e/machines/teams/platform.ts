@@ -13,17 +13,22 @@ export const REPOSITORY = "123456789012.dkr.ecr.eu-west-1.amazonaws.com/sdks";
 export const FIRST_MASTER = "teams-master-1";
 export const LAST_MASTER = "teams-master-3";
 
-export const PLATFORM_PROGRAM = `import { EcrRepository } from "@cdktf/provider-aws/lib/ecr-repository";
+export const AGENT = "teams-agents-0001";
+
+/** @param more further code, which can use `cluster` */
+const platformProgram = (more: string) => `import { EcrRepository } from "@cdktf/provider-aws/lib/ecr-repository";
 import { AwsProvider } from "@cdktf/provider-aws/lib/provider";
 import { App, TerraformStack } from "cdktf";
-import { MesosCluster } from "mesos-constructs";
+import { ContainerLogger, MesosCluster } from "mesos-constructs";
 
 const app = new App();
 export const stack = new TerraformStack(app, "teams");
 new AwsProvider(stack, "aws", { region: "eu-west-1" });
 new EcrRepository(stack, "Images", { name: "sdks" });
-const cluster = new MesosCluster(stack, "Cluster", { name: "teams", trial: true, taskLogs: {} });
+const agents = { containerLogger: ContainerLogger.logrotate() };
+const cluster = new MesosCluster(stack, "Cluster", { name: "teams", trial: true, taskLogs: {}, metronome: {}, agents });
 cluster.addTeam("Shop", { ecrRepositories: ["${REPOSITORY}"] }).addTaskRole("web");
+${more}
 app.synth();
 `;
 
@@ -43,13 +48,13 @@ export function withMarathon(script: string): string {
 
 /** Three masters, one agent, and one Traefik, with the team `shop`. */
 export class Platform extends NewProject {
-  public override async boot(): Promise<void> {
+  public override async boot(more = ""): Promise<void> {
     const layout = join(this.packages, "ecr");
     if (!existsSync(join(layout, "index.json"))) {
       await buildSdkImage(layout);
     }
     cpSync(String(process.env.DOCKER_DEBS), this.packages, { recursive: true });
-    this.write("main.ts", PLATFORM_PROGRAM);
+    this.write("main.ts", platformProgram(more));
     await super.boot();
   }
 

@@ -19,17 +19,19 @@ export function server(release: string): ClusterApplicationOptions {
   };
 }
 
-export const teamProgram = (
-  web?: ClusterApplicationOptions,
-): string => `import { AwsProvider } from "@cdktf/provider-aws/lib/provider";
+/** The code that adds the application `Web`, if there is one. */
+export const addWeb = (web?: ClusterApplicationOptions): string => (web ? `cluster.addApplication("Web", ${JSON.stringify(web)});` : "");
+
+/** @param code it can use `cluster`, and the library as `mesos` */
+export const teamProgram = (name: string, code: string): string => `import { AwsProvider } from "@cdktf/provider-aws/lib/provider";
 import { App, TerraformStack } from "cdktf";
-import { MesosCluster } from "mesos-constructs";
+import * as mesos from "mesos-constructs";
 
 const app = new App();
-const stack = new TerraformStack(app, "shop");
+const stack = new TerraformStack(app, "${name}");
 new AwsProvider(stack, "aws", { region: "eu-west-1" });
-const cluster = MesosCluster.fromClusterAttributes(stack, "Cluster", { clusterName: "teams", teamName: "shop" });
-${web === undefined ? "" : `cluster.addApplication("Web", ${JSON.stringify(web)});`}
+const cluster = mesos.MesosCluster.fromClusterAttributes(stack, "Cluster", { clusterName: "teams", teamName: "${name}" });
+${code}
 app.synth();`;
 
 /** A stack with its own folder and state, in the emulated AWS of the platform. */
@@ -67,22 +69,26 @@ export class TeamProject {
   public readonly stack: SeparateStack;
   private readonly folder: string;
 
-  public constructor(private readonly platform: Platform) {
-    this.stack = new SeparateStack(platform, "shop");
-    this.folder = join(platform.root, "shop");
+  public constructor(
+    private readonly platform: Platform,
+    private readonly name = "shop",
+  ) {
+    this.stack = new SeparateStack(platform, name);
+    this.folder = join(platform.root, name);
     if (!existsSync(this.folder)) {
       mkdirSync(this.folder);
       symlinkSync(join(platform.root, "project/node_modules"), join(this.folder, "node_modules"));
     }
   }
 
-  public async declare(web?: ClusterApplicationOptions): Promise<void> {
-    writeFileSync(join(this.folder, "main.ts"), teamProgram(web));
+  /** @param web the options of the only application, or any code */
+  public async declare(web?: ClusterApplicationOptions | string): Promise<void> {
+    writeFileSync(join(this.folder, "main.ts"), teamProgram(this.name, typeof web === "string" ? web : addWeb(web)));
     await this.platform.local("run", "--", ...this.inFolder, "tsx", "main.ts");
-    await this.stack.write(JSON.parse(readFileSync(join(this.folder, "cdktf.out/stacks/shop/cdk.tf.json"), "utf8")));
+    await this.stack.write(JSON.parse(readFileSync(join(this.folder, `cdktf.out/stacks/${this.name}/cdk.tf.json`), "utf8")));
   }
 
-  public async deploy(web?: ClusterApplicationOptions): Promise<string> {
+  public async deploy(web?: ClusterApplicationOptions | string): Promise<string> {
     await this.declare(web);
     return this.stack.apply();
   }

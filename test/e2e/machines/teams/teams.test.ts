@@ -2,9 +2,9 @@
 import { eventually } from "../../../support/eventually";
 import { describeMachines } from "../../../support/machine";
 import { printFigure } from "../figures";
-import { FIRST_MASTER, Platform } from "./platform";
+import { AGENT, FIRST_MASTER, Platform } from "./platform";
 import { releasesByTurns } from "./release-times";
-import { server, teamProgram, TeamProject } from "./team-project";
+import { addWeb, server, teamProgram, TeamProject } from "./team-project";
 
 const URL = "http://shop-web.teams.apps.internal";
 
@@ -14,7 +14,7 @@ describeMachines("a team in its own project, with real Mesos, Marathon, and Dock
   let team: TeamProject;
 
   async function expectAnswer(release: string): Promise<void> {
-    const answer = () => platform.onMachine("teams-agents-0001", `curl -fsS -m 10 ${URL}`);
+    const answer = () => platform.onMachine(AGENT, `curl -fsS -m 10 ${URL}`);
     await eventually(120, async () => expect((await answer()).trim()).toBe(release));
   }
 
@@ -26,7 +26,7 @@ describeMachines("a team in its own project, with real Mesos, Marathon, and Dock
     await expect(team.deploy({ ...server("broken"), cmd: "echo no database; exit 1" })).rejects.toThrow(
       /\|\s+no\s+database[^]*rolled\s+back/,
     );
-    expect(await platform.applications()).toMatchObject([{ env: { RELEASE: "good" }, tasksHealthy: 2 }]);
+    expect(await platform.applications()).toMatchObject([{ env: { team_RELEASE: "good" }, tasksHealthy: 2 }]);
     await expectAnswer("good");
 
     expect(await team.deploy()).toContain("removed /shop/web");
@@ -46,7 +46,7 @@ describeMachines("a team in its own project, with real Mesos, Marathon, and Dock
   });
 
   test("releases, rolls back, and removes an application from ten lines", async () => {
-    expect(teamProgram(server("good")).split("\n")).toHaveLength(10);
+    expect(teamProgram("shop", addWeb(server("good"))).split("\n")).toHaveLength(10);
     await releaseRollBackAndRemove();
   });
 
@@ -59,12 +59,12 @@ describeMachines("a team in its own project, with real Mesos, Marathon, and Dock
     expect(await platform.applications()).toMatchObject([{ id: "/shop/web" }]);
   });
 
-  test("refuses a host name outside of the share, and changes nothing", async () => {
+  test("refuses a host name outside of the share in its plan, and changes nothing", async () => {
     const versions = async () => (await platform.applications()).map(({ version }) => version);
     const before = await versions();
     const foreign = { ...server("foreign"), routes: [{ host: "billing.teams.apps.internal" }] };
 
-    await expect(team.deploy(foreign)).rejects.toThrow(/refused[^]*labels/);
+    await expect(team.deploy(foreign)).rejects.toThrow(/precondition failed[^]*routes\[0\]\.host/);
     expect(await versions()).toEqual(before);
   });
 
@@ -72,7 +72,7 @@ describeMachines("a team in its own project, with real Mesos, Marathon, and Dock
     const { ours, byHand, crashing } = await releasesByTurns(platform, 1);
     printFigure(`a team's release took ${Math.round(ours[0])} ms, and one null_resource ${Math.round(byHand[0])} ms`);
     printFigure(`a release that crashes took ${Math.round(crashing[0])} ms with its rollback`);
-    expect(await platform.applications()).toMatchObject([{ env: { RELEASE: expect.stringContaining("of the team") } }]);
+    expect(await platform.applications()).toMatchObject([{ env: { team_RELEASE: expect.stringContaining("of the team") } }]);
   });
 
   test("releases, rolls back, and removes while one master is down", async () => {
