@@ -16,7 +16,8 @@ export const STEERING_VARIABLES = {
 };
 
 /** It listens on PORT, which Marathon also sets, to a different number. */
-const SERVER = 'import http.server as h, os; h.HTTPServer(("", int(os.environ["PORT"])), h.SimpleHTTPRequestHandler).serve_forever()';
+const SERVER =
+  'import http.server as h, os; h.HTTPServer(("", int(os.environ["PORT"])), h.SimpleHTTPRequestHandler).serve_forever()';
 
 /** The options of a server with these variables. */
 export function serverWith(env: object): string {

@@ -68,7 +68,8 @@ describeMachines("two teams on one agent, with real Mesos, Marathon, Metronome, 
   });
 
   test("its container has no raw sockets, and a limit of processes", async () => {
-    const python = (code: string) => onAgent(`docker exec $(containers blog_variables) /usr/bin/python3 -c ${shellQuote(code)} 2>&1 || true`);
+    const python = (code: string) =>
+      onAgent(`docker exec $(containers blog_variables) /usr/bin/python3 -c ${shellQuote(code)} 2>&1 || true`);
     expect(await python("import socket as s; s.socket(s.AF_PACKET, s.SOCK_RAW)")).toContain("PermissionError");
     expect(await onAgent("docker inspect -f '{{.HostConfig.PidsLimit}}' $(containers blog_variables)")).toBe("2048\n");
   });
@@ -100,7 +101,8 @@ describeMachines("two teams on one agent, with real Mesos, Marathon, Metronome, 
 
   test(`each of ${STARTS} starts of a compiled program gets credentials at its first request, on a busy disk`, async () => {
     await shop.deploy(QUICK);
-    const answers = await onAgent(`answers() { find /var/lib/mesos/slaves -path '*/shop_quick.*' -name stdout -exec grep -h '^credentials' {} +; }
+    const answers =
+      await onAgent(`answers() { find /var/lib/mesos/slaves -path '*/shop_quick.*' -name stdout -exec grep -h '^credentials' {} +; }
       while :; do dd if=/dev/zero of=/var/lib/docker/busy bs=1M count=200 conv=fsync 2> /dev/null; done &
       trap "kill $!; rm -f /var/lib/docker/busy" EXIT
       before=$(answers | wc -l)

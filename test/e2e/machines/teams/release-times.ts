@@ -42,7 +42,10 @@ async function timeOf(apply: Promise<unknown>): Promise<number> {
 async function handWrittenStack(platform: Platform, release: string) {
   const [running] = (await platform.applications()).filter(({ id }) => id === "/shop/web");
   const fields = Object.entries(running).filter(([name]) => !STATUS_FIELD.test(name));
-  const definition = JSON.stringify({ ...Object.fromEntries(fields), env: { ...(running.env as object), team_RELEASE: release } });
+  const definition = JSON.stringify({
+    ...Object.fromEntries(fields),
+    env: { ...(running.env as object), team_RELEASE: release },
+  });
 
   const script = [
     `marathon /v2/apps/shop/web -X PUT -d ${shellQuote(definition)}`,

@@ -20,10 +20,14 @@ export function server(release: string): ClusterApplicationOptions {
 }
 
 /** The code that adds the application `Web`, if there is one. */
-export const addWeb = (web?: ClusterApplicationOptions): string => (web ? `cluster.addApplication("Web", ${JSON.stringify(web)});` : "");
+export const addWeb = (web?: ClusterApplicationOptions): string =>
+  web ? `cluster.addApplication("Web", ${JSON.stringify(web)});` : "";
 
 /** @param code it can use `cluster`, and the library as `mesos` */
-export const teamProgram = (name: string, code: string): string => `import { AwsProvider } from "@cdktf/provider-aws/lib/provider";
+export const teamProgram = (
+  name: string,
+  code: string,
+): string => `import { AwsProvider } from "@cdktf/provider-aws/lib/provider";
 import { App, TerraformStack } from "cdktf";
 import * as mesos from "mesos-constructs";
 
