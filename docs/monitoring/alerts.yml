@@ -109,8 +109,9 @@ groups:
             mesos-constructs status`. Repair ZooKeeper and the masters first, and then run `npx --no-install mesos-constructs logs
             marathon`.
 
+      # Each team gets its own alert, which has the label `team`. That of the platform has no such label.
       - alert: MesosApplicationDown
-        expr: max by (cluster, framework) (mesos_framework_failing{product="marathon"}) > 0
+        expr: max by (cluster, framework, team) (mesos_framework_failing{product="marathon"}) > 0
         for: 2m
         labels: { severity: critical, alarm: marathon-application-down }
         annotations:
@@ -135,7 +136,7 @@ groups:
 
       # This fires at once, because the next run of a frequent job can succeed within minutes.
       - alert: MesosJobFailed
-        expr: max by (cluster, framework) (mesos_framework_failing{product="metronome"}) > 0
+        expr: max by (cluster, framework, team) (mesos_framework_failing{product="metronome"}) > 0
         labels: { severity: warning, alarm: metronome-job-failed }
         annotations:
           description: >-

@@ -92,6 +92,8 @@ export interface TaskFilterSettings {
 export interface WorkloadHealthSettings {
   readonly url: string;
   readonly runs: "applications" | "jobs";
+  /** The names of the teams, whose failures are counted separately. */
+  readonly teams?: readonly string[];
   readonly user?: string;
   readonly passwordFile?: string;
   readonly authority?: string;

@@ -3,6 +3,11 @@ export class ClusterList<Item> {
   private readonly items: Item[] = [];
   private readonly visits: Array<(item: Item) => void> = [];
 
+  /** The items so far. */
+  public get all(): Item[] {
+    return [...this.items];
+  }
+
   public add(item: Item): void {
     this.items.push(item);
     this.visits.forEach((visit) => visit(item));

@@ -4,6 +4,7 @@ import { jsonText } from "../machine/files/reference-escapes";
 import { MachineRole } from "../machine/machine-fragment";
 import { OperatingSystem } from "../machine/operating-system";
 import { FrameworkMetrics } from "../workloads/framework-api";
+import { FrameworkTeams } from "../workloads/framework-teams";
 import { frameworkAccess } from "./input-roles";
 import { ALARM_METRICS, healthMeasurement, MetricsModel } from "./mesos-metrics-model";
 import { DIRECTORY, inputFile } from "./telegraf-role";
@@ -50,7 +51,7 @@ export function dockerInputRole(name: string, model: MetricsModel): MachineRole 
   return { name, configure: () => ({ files: [inputFile(model, "docker-engine", "execd", options)] }) };
 }
 
-/** Counts the applications or jobs that fail, because the frameworks' own metrics do not. */
+/** Counts the applications or jobs that fail, because the frameworks' own metrics do not. Each merge reads the teams again. */
 export function healthInputRole(
   name: string,
   os: OperatingSystem,
@@ -66,12 +67,17 @@ export function healthInputRole(
     name_override: healthMeasurement(serviceName),
     tags: model.discovery && { framework: serviceName, product: runs === "applications" ? "marathon" : "metronome" },
   };
+  const ofTeams = () => {
+    const teams = FrameworkTeams.of(framework).all.sort();
+    return teams.length === 0 ? {} : { teams };
+  };
+
   return {
     name,
     configure: ({ fqdn }) => ({
       files: [
         { path: PROGRAM, mode: "0755", content: `#!${os._facts.python}\n${pythonProgram("installed.workload_health")}` },
-        { path: settings, content: `${jsonText({ url: `${scheme}://${fqdn}:${port}`, ...common })}\n` },
+        { path: settings, content: `${jsonText({ url: `${scheme}://${fqdn}:${port}`, ...common, ...ofTeams() })}\n` },
         inputFile(model, `${serviceName}-health`, "execd", execd),
       ],
       secretFiles,

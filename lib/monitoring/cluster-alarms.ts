@@ -9,9 +9,10 @@ import { followNetwork } from "../terraform/aws-provider";
 import { escapeTemplate } from "../terraform/template-text";
 import { TraefikDiscovery } from "../traefik/traefik-discovery";
 import { FrameworkMetrics } from "../workloads/framework-api";
+import { FrameworkTeams } from "../workloads/framework-teams";
 import { AlarmPlace } from "./machine-alarm-resources";
 import { MachineAlarms } from "./machine-alarms";
-import { ALARM_METRICS, AlarmsModel, healthMeasurement } from "./mesos-metrics-model";
+import { ALARM_METRICS, AlarmsModel, healthMeasurement, TEAM_TAG } from "./mesos-metrics-model";
 
 /** A cluster with alarms. */
 export interface WatchedCluster {
@@ -37,6 +38,8 @@ interface Threshold {
   /** Whether it fires above the threshold instead. It then keeps its state without metrics, which a different alarm reports. */
   readonly isLimit?: boolean;
   readonly evaluationPeriods?: number;
+  /** The team whose count it watches. */
+  readonly team?: string;
 }
 
 /** Mesos deletes all old sandboxes at 90%, so this warns earlier. */
@@ -62,6 +65,8 @@ const NO_LEADER: Threshold = {
   threshold: 1,
   description: `No master leads, so no task can start. Run ${STATUS}.`,
 };
+
+const TEAMS = "teams";
 
 const DOCKER_ALARM = "docker-down";
 
@@ -111,6 +116,18 @@ export class ClusterAlarms {
 
   public unwatchFramework(framework: FrameworkMetrics): void {
     Object.keys(frameworkThresholds(framework)).forEach((name) => this.scope.node.tryRemoveChild(name));
+    for (const team of FrameworkTeams.of(framework).all) {
+      const [name] = failureThreshold(framework, team);
+      this.scope.node.tryFindChild(TEAMS)?.node.tryRemoveChild(name);
+    }
+  }
+
+  public watchTeam(framework: FrameworkMetrics, team: string): void {
+    const [name, threshold] = failureThreshold(framework, team);
+    // In a nested scope, they stay off the dashboard, which has room for 100 alarms.
+    const teams = this.scope.node.tryFindChild(TEAMS) ?? new Construct(this.scope, TEAMS);
+    teams.node.tryRemoveChild(name);
+    this.addAll({ [name]: threshold }, teams);
   }
 
   public watchListedTraefik(traefik: TraefikDiscovery): void {
@@ -169,22 +186,23 @@ export class ClusterAlarms {
     return Token.asString(Fn.one(Fn.values(reference.dimensions)));
   }
 
-  private addAll(thresholds: Record<string, Threshold>): void {
+  private addAll(thresholds: Record<string, Threshold>, scope = this.scope): void {
     const cluster = this.watched.isOneStack ? this.cluster : escapeTemplate(this.cluster);
-    Object.entries(thresholds).forEach(([name, threshold]) => this.add(name, threshold, cluster));
+    Object.entries(thresholds).forEach(([name, threshold]) => this.add(name, threshold, cluster, scope));
   }
 
   private add(
     name: string,
-    { metric, threshold, description, isLimit = false, evaluationPeriods }: Threshold,
+    { metric, threshold, description, isLimit = false, evaluationPeriods, team }: Threshold,
     cluster: string,
+    scope = this.scope,
   ): CloudwatchMetricAlarm {
     const { alarms } = this.watched;
-    return new CloudwatchMetricAlarm(this.scope, name, {
+    return new CloudwatchMetricAlarm(scope, name, {
       ...this.common(name, description),
       namespace: alarms.namespace,
       metricName: metric,
-      dimensions: { cluster },
+      dimensions: { cluster, ...(team === undefined ? {} : { [TEAM_TAG]: team }) },
       // Only the value of the leader or of the fullest disk counts, which is the largest.
       statistic: "Maximum",
       comparisonOperator: isLimit ? "GreaterThanThreshold" : "LessThanThreshold",
@@ -246,31 +264,32 @@ function zooKeeperThreshold(members: number): Threshold {
       };
 }
 
-function frameworkThresholds({ serviceName, runs }: FrameworkMetrics): Record<string, Threshold> {
-  const measurement = healthMeasurement(serviceName);
-  const failing = { metric: `${measurement}_${ALARM_METRICS.failing}`, threshold: 0, isLimit: true };
+function frameworkThresholds(framework: FrameworkMetrics): Record<string, Threshold> {
+  const { serviceName } = framework;
+  const [name, failing] = failureThreshold(framework);
   return {
     [`${serviceName}-no-leader`]: {
-      metric: `${measurement}_${ALARM_METRICS.frameworkLeader}`,
+      metric: `${healthMeasurement(serviceName)}_${ALARM_METRICS.frameworkLeader}`,
       threshold: 1,
       description: `No instance of ${serviceName} leads, so it starts no tasks. Run ${STATUS}. Repair ZooKeeper and the masters first, and then run ${command(`logs ${serviceName}`)}.`,
     },
-    ...(runs === "applications"
-      ? {
-          [`${serviceName}-application-down`]: {
-            ...failing,
-            description: `An application or a pod of ${serviceName} has no healthy instance. Run ${STATUS}, which names it, and then ${command("logs /APPLICATION --previous")}.`,
-          },
-        }
-      : // The next run of a frequent job can succeed within a few periods.
-        {
-          [`${serviceName}-job-failed`]: {
-            ...failing,
-            evaluationPeriods: 1,
-            description: `The last run of a job of ${serviceName} has failed. Run ${STATUS}, which names the job and the cause. Correct the cause, and repeat the job with ${command("run JOB")}.`,
-          },
-        }),
+    [name]: failing,
   };
+}
+
+/** The alarm about the failing applications or jobs of a team, or else of the platform. */
+function failureThreshold({ serviceName, runs }: FrameworkMetrics, team?: string): [name: string, threshold: Threshold] {
+  const [owner, suffix] = team === undefined ? [serviceName, ""] : [`the team ${team} in ${serviceName}`, `-${team}`];
+  const failing = { metric: `${healthMeasurement(serviceName)}_${ALARM_METRICS.failing}`, threshold: 0, isLimit: true, team };
+
+  if (runs === "applications") {
+    const description = `An application or a pod of ${owner} has no healthy instance. Run ${STATUS}, which names it, and then ${command("logs /APPLICATION --previous")}.`;
+    return [`${serviceName}-application-down${suffix}`, { ...failing, description }];
+  }
+
+  const description = `The last run of a job of ${owner} has failed. Run ${STATUS}, which names the job and the cause. Correct the cause, and repeat the job with ${command("run JOB")}.`;
+  // The next run of a frequent job can succeed within a few periods.
+  return [`${serviceName}-job-failed${suffix}`, { ...failing, description, evaluationPeriods: 1 }];
 }
 
 /** A load balancer has metrics only while it has requests or errors. Its count of requests lacks those for which it had no target. */

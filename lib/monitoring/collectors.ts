@@ -45,6 +45,8 @@ const OCCUPIED: Obstacle = {
 /** Installs one Telegraf on each machine of a cluster, however many components share the machine. */
 export class Collectors {
   private readonly installations = new Map<INodes, Installation>();
+  /** By name, because several sets of nodes can share a machine. */
+  private readonly machinesWithTeams = new Set<string>();
 
   public constructor(
     private readonly metrics: Construct,
@@ -77,6 +79,12 @@ export class Collectors {
     } else {
       onObstacle(obstacle);
     }
+  }
+
+  /** Call it after each new team of a framework on these machines. */
+  public countTeamsOn(nodes: INodes): void {
+    nodes.fqdns.forEach((fqdn) => this.machinesWithTeams.add(fqdn));
+    nodes._machines.builders.forEach((builder) => builder.refresh());
   }
 
   private obstacleTo(service: IConstruct, { nodes, alarmed }: Source): Obstacle | undefined {
@@ -176,7 +184,8 @@ export class Collectors {
       configure: (machine) => {
         const { alarmed } = installation;
         const region = this.usesCloudWatch(alarmed) ? _machines.aws?.region : undefined;
-        return telegrafRole(path, operatingSystem, { model, installed, alarmed, region, proxy }).configure(machine);
+        const hasTeams = this.machinesWithTeams.has(machine.fqdn);
+        return telegrafRole(path, operatingSystem, { model, installed, alarmed, region, proxy, hasTeams }).configure(machine);
       },
     };
   }

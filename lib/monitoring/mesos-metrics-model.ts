@@ -40,6 +40,9 @@ export const CAPACITY_METRICS = {
   tasks: "master/tasks_running",
 } as const;
 
+/** The tag, dimension, or label of a team's `failing`. The platform's own count has none. */
+export const TEAM_TAG = "team";
+
 /** The measurement with the metrics `frameworkLeader` and `failing`. */
 export function healthMeasurement(serviceName: string): string {
   return `${serviceName}_health`;

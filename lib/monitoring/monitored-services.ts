@@ -7,6 +7,7 @@ import { ClusterService, ClusterServices } from "../mesos/cluster-services";
 import { TraefikDiscovery } from "../traefik/traefik-discovery";
 import { ClusterFrameworks, MeasuredFramework } from "../workloads/cluster-frameworks";
 import { FrameworkMetrics } from "../workloads/framework-api";
+import { FrameworkTeams } from "../workloads/framework-teams";
 import { healthInputRole } from "./alarm-inputs";
 import { ClusterAlarms } from "./cluster-alarms";
 import { Collectors, Obstacle, Source } from "./collectors";
@@ -84,6 +85,7 @@ export class MonitoredServices {
     for (const framework of frameworks) {
       this.register(framework);
       this.collectors.require(this.sourceOf(framework));
+      this.followTeams(framework);
     }
   }
 
@@ -137,6 +139,7 @@ export class MonitoredServices {
       this.alarms?.unwatchFramework(framework);
       report(ofMachines);
     });
+    this.followTeams(framework);
   }
 
   /** An API that refuses Telegraf would look like a framework without a leader. */
@@ -160,6 +163,22 @@ export class MonitoredServices {
     }
   }
 
+  private followTeams(framework: FrameworkMetrics): void {
+    FrameworkTeams.of(framework).forEach((team) => {
+      if (!this.frameworks.has(framework) || !this.needsHealth(framework)) {
+        return;
+      }
+      this.collectors.countTeamsOn(framework.nodes);
+      if (isWatched(this.model, framework)) {
+        this.alarms?.watchTeam(framework, team);
+      }
+    });
+  }
+
+  private needsHealth(framework: FrameworkMetrics): boolean {
+    return isWatched(this.model, framework) || this.model.discovery !== undefined;
+  }
+
   private sourceOf(framework: FrameworkMetrics): Source {
     const { model } = this;
     const { path } = this.metrics.node;
@@ -167,8 +186,7 @@ export class MonitoredServices {
     const alarmed = isWatched(model, framework);
 
     const all = collectsAllMetrics(model) ? [frameworkInputRole(path, model, framework)] : [];
-    const needsHealth = alarmed || model.discovery !== undefined;
-    const health = needsHealth ? [healthInputRole(path, nodes.operatingSystem, model, framework)] : [];
+    const health = this.needsHealth(framework) ? [healthInputRole(path, nodes.operatingSystem, model, framework)] : [];
     return { nodes, connections, inputs: [...all, ...health], alarmed };
   }
 

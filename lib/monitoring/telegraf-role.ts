@@ -7,7 +7,7 @@ import { MachineFacts } from "../machine/placeholders";
 import { sandbox } from "../machine/services/sandbox";
 import { certificateFiles, serviceSubject } from "../mesos/security/certificate-fragments";
 import { InstalledTelegraf } from "../packages/telegraf-packages";
-import { ALARM_METRICS, CAPACITY_METRICS, healthMeasurement, MetricsModel } from "./mesos-metrics-model";
+import { ALARM_METRICS, CAPACITY_METRICS, healthMeasurement, MetricsModel, TEAM_TAG } from "./mesos-metrics-model";
 
 export const SERVICE = "telegraf";
 export const USER = "telegraf";
@@ -39,6 +39,8 @@ export interface Collector {
   readonly proxy?: string;
   /** Whether these machines have metrics for alarms. */
   readonly alarmed: boolean;
+  /** Whether these machines count the failures of teams. The outputs of other machines omit that tag, so a team does not update them. */
+  readonly hasTeams?: boolean;
 }
 
 /** Telegraf and its outputs. Other roles add its inputs. */
@@ -105,8 +107,9 @@ function tomlFile(path: string, document: object): MachineFile {
 }
 
 /** @param source the tag that tells machines apart in CloudWatch, which charges for every host name that an Auto Scaling group has had */
-function outputs({ model, region, alarmed, proxy }: Collector, source: "host" | "pool"): object {
+function outputs({ model, region, alarmed, proxy, hasTeams }: Collector, source: "host" | "pool"): object {
   const { graphites, prometheus, cloudWatch, discovery, interval } = model;
+  const teamTags = hasTeams === true ? [TEAM_TAG] : [];
   const forAlarms = [
     ...Object.values(ALARM_METRICS),
     ...(model.alarms?.dashboard === true ? Object.values(CAPACITY_METRICS) : []),
@@ -116,7 +119,7 @@ function outputs({ model, region, alarmed, proxy }: Collector, source: "host" | 
       servers: [`${to.host}:${port}`],
       prefix,
       // The default template includes the state of a member, so names would change with the leader.
-      template: "host.measurement.field",
+      template: ["host", "measurement", ...teamTags, "field"].join("."),
       // All disks of a machine would have one name, and so would all series of a metric of Traefik.
       namedrop: discovery === undefined ? model.alarms && ["disk"] : ["disk", UNCHANGED_NAMES],
     })),
@@ -131,17 +134,17 @@ function outputs({ model, region, alarmed, proxy }: Collector, source: "host" | 
     cloudwatch:
       region === undefined || cloudWatch === undefined
         ? []
-        : cloudWatchOutputs(cloudWatch, region, alarmed ? forAlarms : [], source, proxy),
+        : cloudWatchOutputs(cloudWatch, region, alarmed ? forAlarms : [], { common: ["cluster", ...teamTags], source }, proxy),
   };
   return Object.fromEntries(Object.entries(outputsByPlugin).filter(([, tables]) => tables.length > 0));
 }
 
-/** Metrics for alarms have only the dimension `cluster`: the maximum of all members is the value of the leader. */
+/** Metrics for alarms have no dimension for the machine: the maximum of all members is the value of the leader. */
 function cloudWatchOutputs(
   to: NonNullable<MetricsModel["cloudWatch"]>,
   region: string,
   alarmMetrics: readonly string[],
-  source: string,
+  tags: { readonly common: readonly string[]; readonly source: string },
   proxy?: string,
 ): object[] {
   const { namespace, metrics } = to;
@@ -149,11 +152,11 @@ function cloudWatchOutputs(
   const forAlarms = {
     namepass: ["mesos", "zookeeper", "disk", healthMeasurement("*")],
     fieldinclude: alarmMetrics,
-    taginclude: ["cluster"],
+    taginclude: tags.common,
   };
   return [
     ...(alarmMetrics.length === 0 ? [] : [{ ...output, ...forAlarms }]),
-    ...(metrics.length === 0 ? [] : [{ ...output, fieldinclude: metrics, taginclude: ["cluster", source] }]),
+    ...(metrics.length === 0 ? [] : [{ ...output, fieldinclude: metrics, taginclude: [...tags.common, tags.source] }]),
   ];
 }
 

@@ -17,6 +17,7 @@ import { privateOrigin } from "../traefik/routes";
 import { TaskConnections } from "../workloads/needs/task-connections";
 import { TaskRole } from "../workloads/needs/task-role";
 import { FrameworkSecrets } from "../workloads/secrets/framework-secrets";
+import { announceTeam } from "./announce-team";
 import { MesosTeamProps } from "./mesos-team-props";
 import { Shares } from "./share-checks";
 import { createTeamDocument } from "./team-document";
@@ -67,6 +68,7 @@ export class MesosTeam extends Construct {
 
     const { owned, secrets } = resolveShare(this, props);
     Shares.of(props.marathon, this.marathon.api).add(this, owned, props);
+    announceTeam(owned, props);
     this.clusterName = props.clusterName;
     this.teamName = owned.name;
 

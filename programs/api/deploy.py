@@ -22,10 +22,11 @@ from programs.api.definitions.marathon_comparison import (
 from programs.api.frameworks.marathon_counts import restarts_pod
 from programs.api.frameworks.marathon_leader import Leader
 from programs.api.volumes.marathon_volumes import dropped_owners, require_consent
-from programs.api.releases.other_releases import OtherReleases, is_one_off
+from programs.api.releases.other_releases import OtherReleases
 from programs.api.releases.rollback import roll_back, working_version
 from programs.api.frameworks.step import Step, log, read_input
 from programs.shared.marathon_health import Blame, instance_counts, watch_seconds
+from programs.shared.owners import is_one_off
 
 ELECTION_RISK = "Until it ends, an election of Marathon, the masters, or ZooKeeper can make Marathon kill the old instances"
 

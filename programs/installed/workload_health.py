@@ -1,16 +1,18 @@
-"""Prints the health of a framework's applications or jobs as a line for Telegraf. The argument is a JSON file with the settings.
+"""Prints the health of a framework's applications or jobs as lines for Telegraf. The argument is a JSON file with the settings.
 
+The first line counts those of the platform. Each team has a further line, so that its failures neither fire nor hide that alarm.
 Without a leader, an instance of the framework cannot answer. The program then fails, and the missing metric sets off the alarm.
 """
 
 import io
 import json
 import sys
-from typing import Any, Dict
+from typing import Any, Dict, List
 
 from programs.shared.http_client import Unreachable, basic_authorization, send, trusting
 from programs.shared.job_history import has_job_failed
 from programs.shared.marathon_health import healthy_tasks
+from programs.shared.owners import is_one_off, team_of
 
 
 def read_list(settings, path):
@@ -34,7 +36,7 @@ def read_list(settings, path):
 
 def is_application_down(application):
     # type: (Dict[str, Any]) -> bool
-    return application.get("instances", 0) > 0 and not healthy_tasks(application)
+    return application.get("instances", 0) > 0 and not is_one_off(application) and not healthy_tasks(application)
 
 
 def is_pod_down(pod):
@@ -43,19 +45,25 @@ def is_pod_down(pod):
     return wanted > 0 and not any(instance["status"] == "STABLE" for instance in pod.get("instances", []))
 
 
-def count_failing(settings):
-    # type: (Dict[str, Any]) -> int
+def failing_ids(settings):
+    # type: (Dict[str, Any]) -> List[str]
     if settings["runs"] == "jobs":
-        return sum(map(has_job_failed, read_list(settings, "/v1/jobs?embed=historySummary")))
-    applications = read_list(settings, "/v2/apps?embed=apps.tasks")["apps"]
-    return sum(map(is_application_down, applications)) + sum(map(is_pod_down, read_list(settings, "/v2/pods/::status")))
+        return [job["id"] for job in read_list(settings, "/v1/jobs?embed=historySummary") if has_job_failed(job)]
+    applications = filter(is_application_down, read_list(settings, "/v2/apps?embed=apps.tasks")["apps"])
+    pods = filter(is_pod_down, read_list(settings, "/v2/pods/::status"))
+    return [each["id"] for each in list(applications) + list(pods)]
 
 
 def main():
     # type: () -> None
     with io.open(sys.argv[1], encoding="utf-8") as stream:
         settings = json.load(stream)
-    print("health leader=1i,failing=%di" % count_failing(settings))
+
+    teams = settings.get("teams", [])
+    owners = [team_of(name, teams) for name in failing_ids(settings)]
+    print("health leader=1i,failing=%di" % owners.count(None))
+    for team in teams:
+        print("health,team=%s failing=%di" % (team, owners.count(team)))
 
 
 if __name__ == "__main__":

@@ -109,7 +109,7 @@ function seriesOf(cluster: string, series: Series) {
 
 function ruleTest(name: string, input: object[], firing: string[]) {
   const samples = firing.map((labels) => ({ labels, value: 1 }));
-  const expression = 'group by (alertname, cluster) (ALERTS{alertstate="firing"})';
+  const expression = 'group by (alertname, cluster, team) (ALERTS{alertstate="firing"})';
   return {
     name,
     interval: "1m",
@@ -126,6 +126,26 @@ describeUnless(missingForPrometheus(), "the real promtool", () => {
       ({ stdout }) => stdout,
       (error: Error & { stdout: string }) => `${error.message}${error.stdout}`,
     );
+
+  test("fires separate alerts for the platform and for each team", async () => {
+    const ofTeam = (name: string, team: string) => framework("failing", name).replace("}", `,team="${team}"}`);
+    const failing = {
+      [framework("failing", "marathon")]: ONE,
+      [ofTeam("marathon", "search")]: ONE,
+      [ofTeam("marathon", "blog")]: ZERO,
+      [ofTeam("metronome", "blog")]: ONE,
+    };
+    const firing = [
+      '{alertname="MesosApplicationDown",cluster="prod"}',
+      '{alertname="MesosApplicationDown",cluster="prod",team="search"}',
+      '{alertname="MesosJobFailed",cluster="prod",team="blog"}',
+    ];
+    const tests = [ruleTest("teams", seriesOf("prod", { ...HEALTHY, ...failing }), firing)];
+    const file = join(folder, "teams.yml");
+    writeFileSync(file, stringify({ rule_files: [join(MONITORING, "alerts.yml")], tests }));
+
+    expect(await promtool("test", "rules", file)).toContain("SUCCESS");
+  });
 
   test("fires each alert for its failure only, and only for the cluster that has it", async () => {
     const tests = CASES.map(([name, changes, alerts]) =>

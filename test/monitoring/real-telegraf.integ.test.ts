@@ -31,7 +31,7 @@ const ANSWERS: Readonly<Record<string, unknown>> = {
   },
   "/metrics": { gauges: { "marathon.apps.active.gauge": { value: 1 } } },
   "/v1/metrics": { gauges: { "metronome.jobs.running.gauge": { value: 1 } } },
-  "/v2/apps": { apps: [{ instances: 1, tasksRunning: 0 }] },
+  "/v2/apps": { apps: [{ id: "/web", instances: 1, tasksRunning: 0 }] },
   "/v2/pods/::status": [],
   "/v1/jobs": [],
 };

@@ -109,7 +109,7 @@ describe.each(PYTHONS)("the program that counts failures, with %s", (python) => 
   const folder = mkdtempSync(join(tmpdir(), "health-"));
   afterAll(() => rmSync(folder, { recursive: true }));
 
-  async function run(runs: string, answers: Record<string, unknown>) {
+  async function run(runs: string, answers: Record<string, unknown>, teams?: string[]) {
     const server = createServer(({ url = "", headers }, response) => {
       const isKnown = headers.authorization === `Basic ${Buffer.from("metrics:pä:ss").toString("base64")}`;
       response.writeHead(!isKnown ? 401 : url in answers ? 200 : 503).end(JSON.stringify(answers[url]));
@@ -118,7 +118,7 @@ describe.each(PYTHONS)("the program that counts failures, with %s", (python) => 
     const [settings, passwordFile] = [join(folder, "settings.json"), join(folder, "password")];
     const url = `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
     writeFileSync(passwordFile, "pä:ss");
-    writeFileSync(settings, JSON.stringify({ url, runs, user: "metrics", passwordFile }));
+    writeFileSync(settings, JSON.stringify({ url, runs, teams, user: "metrics", passwordFile }));
     const args = ["-c", pythonProgram("installed.workload_health"), settings];
     return new Promise((resolve) =>
       execFile(pythonPath(python), args, (error, stdout, stderr) => resolve(error ? `failed: ${stdout}${stderr}` : stdout)),
@@ -134,8 +134,9 @@ describe.each(PYTHONS)("the program that counts failures, with %s", (python) => 
       { instances: 2, healthChecks, tasks: [task(false), task(true)] },
       { instances: 1, tasks: [{ state: "TASK_RUNNING" }] },
       { instances: 0 },
-    ];
+    ].map((app) => ({ id: "/web", ...app }));
     const pod = (instances: number, ...states: string[]) => ({
+      id: "/pod",
       spec: { scaling: { instances } },
       instances: states.map((status) => ({ status })),
     });
@@ -155,10 +156,31 @@ describe.each(PYTHONS)("the program that counts failures, with %s", (python) => 
       [null, later],
       [null, null],
     ];
-    const jobs = [...runs.map(([lastFailureAt, lastSuccessAt]) => ({ historySummary: { lastFailureAt, lastSuccessAt } })), {}];
+    const jobs = [
+      ...runs.map(([lastFailureAt, lastSuccessAt]) => ({ id: "report", historySummary: { lastFailureAt, lastSuccessAt } })),
+      {},
+    ];
 
     expect(await run("jobs", { "/v1/jobs?embed=historySummary": jobs.slice(0, 2) })).toBe("health leader=1i,failing=2i\n");
     expect(await run("jobs", { "/v1/jobs?embed=historySummary": jobs.slice(2) })).toBe("health leader=1i,failing=0i\n");
+  });
+
+  test("counts each team separately, and no temporary application of run", async () => {
+    const down = (id: string, labels = {}) => ({ id, instances: 1, tasks: [], labels });
+    const apps = [
+      ...["/search/web", "/search/a/b", "/search", "/search-api/web", "/shop/search/web"].map((id) => down(id)),
+      ...["/blog/run-0a1b2c3d", "/run-web-0a1b2c3d"].map((id) => down(id, { "mesos-constructs.run": "/blog/web" })),
+    ];
+    const answers = { "/v2/apps?embed=apps.tasks": { apps }, "/v2/pods/::status": [] };
+    const historySummary = { lastFailureAt: "2026-10-25T02:50:00.000+0200" };
+    const jobs = ["search.report", "search", "searches.report"].map((id) => ({ id, historySummary }));
+
+    expect(await run("applications", answers, ["blog", "search"])).toBe(
+      "health leader=1i,failing=3i\nhealth,team=blog failing=0i\nhealth,team=search failing=2i\n",
+    );
+    expect(await run("jobs", { "/v1/jobs?embed=historySummary": jobs }, ["search"])).toBe(
+      "health leader=1i,failing=2i\nhealth,team=search failing=1i\n",
+    );
   });
 
   test("prints no metric without a leader", async () => {

@@ -10,7 +10,7 @@ from programs.api.frameworks.framework_client import FrameworkClient
 from programs.cli.status.marathon import marathon_status
 from programs.installed.read_only_api import for_routing
 from programs.installed.traefik.task_health import TaskHealth
-from programs.installed.workload_health import count_failing
+from programs.installed.workload_health import failing_ids
 
 RECORDINGS = ("crash", "drain", "scaling", "rollback", "election")
 # Mesos checks every 10 seconds, and the first time after 15. Marathon learns of the end of a task sooner.
@@ -48,7 +48,7 @@ class Readers(ReplayCase):
 
     def alarm(self):
         with mock.patch("programs.installed.workload_health.send", self._send):
-            return count_failing({"runs": "applications", "url": ENDPOINT})
+            return len(failing_ids({"runs": "applications", "url": ENDPOINT}))
 
     def test_status_and_the_alarm_count_the_tasks_that_serve(self):
         for name in RECORDINGS:

@@ -1,4 +1,5 @@
 import { spawnSync } from "node:child_process";
+import { TerraformStack } from "cdktf";
 import { MachineAccess, MesosCluster, MesosTeam, MesosTeamProps, SynthesizedCluster, TaskMetadata } from "../../lib";
 import { newCluster, warningIds } from "../cluster/clusters";
 import { newStack, Synthesized } from "../support/cluster";
@@ -11,10 +12,12 @@ describe("a team", () => {
   const synthesized = Synthesized.of(stack);
   const { script, parameters } = documentOf(stack);
 
-  test("changes no machine, and has no warning", () => {
-    const without = Synthesized.of(clusterForTeams().stack);
-    const triggersIn = (each: Synthesized) => Object.values(each.resources("null_resource")).map(({ triggers }) => triggers);
-    expect(triggersIn(synthesized)).toEqual(triggersIn(without));
+  test("changes only Telegraf's files on machines, and has no warning", () => {
+    const filesIn = (each: TerraformStack) =>
+      SynthesizedCluster.fromStack(each).machines.map(({ files }) =>
+        files.filter(({ path }) => !path.startsWith("/etc/telegraf/")),
+      );
+    expect(filesIn(stack)).toEqual(filesIn(clusterForTeams().stack));
     expect(warningIds(stack)).toEqual([]);
   });
 

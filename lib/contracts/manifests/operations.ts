@@ -1,5 +1,6 @@
 import { HealthCheck } from "../../machine/health-check";
 import { AccessManifest, AwsCredentials } from "./access";
+import type { TeamManifest } from "./teams";
 
 /** What commands need to find, reach, and check running machines. Values can be Terraform references. */
 export interface OperationsManifest {
@@ -96,6 +97,8 @@ export interface MarathonManifest {
   readonly version: string;
   /** The first and the last port that it assigns to services. Text, because they can be references. */
   readonly servicePorts: readonly string[];
+  /** Omitted without teams. */
+  readonly teams?: readonly TeamManifest[];
 }
 
 export interface MetronomeManifest extends Omit<MarathonManifest, "kind" | "servicePorts"> {

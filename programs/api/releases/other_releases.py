@@ -7,11 +7,7 @@ from programs.api.aliases import Json
 from programs.api.definitions.marathon_comparison import definition_changes, groups_of, parts_of
 from programs.api.frameworks.step import Step
 from programs.shared.marathon_health import version_digits
-
-
-def is_one_off(app):
-    # type: (Json) -> bool
-    return "mesos-constructs.run" in (app.get("labels") or {})
+from programs.shared.owners import is_one_off
 
 
 class OtherReleases(object):
