@@ -1,4 +1,5 @@
 // The inputs and reports of the programs in `programs/cli`. docs/development/contracts.md says how they are checked.
+import type { TeamManifest } from "../../lib/contracts/manifests/teams";
 import type { FrameworkClientInput } from "../../lib/contracts/programs/framework-inputs";
 import type { MesosClientInput } from "../../lib/contracts/programs/masters-inputs";
 import type { HealthCheck } from "../../lib/machine/health-check";
@@ -21,7 +22,11 @@ export interface MesosStatusInput extends MesosClientInput {
   readonly new: string;
 }
 
-export interface MarathonStatusInput extends FrameworkClientInput {
+export interface FrameworkStatusInput extends FrameworkClientInput {
+  readonly teams?: readonly TeamManifest[];
+}
+
+export interface MarathonStatusInput extends FrameworkStatusInput {
   /** The host names of agents whose instances do not count. */
   readonly missing?: readonly string[];
   /** Whether to report where instances run, for which Marathon must list all tasks. */

@@ -1,3 +1,5 @@
+import type { FrameworkManifest } from "../../lib/contracts/manifests/operations";
+import { teamOf } from "../../lib/contracts/manifests/teams";
 import { cdkCommand } from "../../lib/core/command";
 import { CHECK_CREDENTIALS } from "../aws/aws-cli";
 import { ClusterMachine } from "../cluster/cluster-machine";
@@ -67,6 +69,12 @@ export const warning = (subject: Problem["subject"], what: string, next: Problem
   what,
   next,
 });
+
+/** A team repairs its own applications and jobs, so their failures leave the cluster healthy. */
+export function forOwnerOf(id: string, { teams }: FrameworkManifest, problem: Problem): Problem {
+  const team = teamOf(id, teams);
+  return team === undefined ? problem : warning(problem.subject, `${problem.what}; it belongs to the team ${team}`, problem.next);
+}
 
 export function notChecked(subject: Problem["subject"], error: Error): Problem {
   const { what = error.message, fix = "run the command again" } = error as Partial<Failure>;
@@ -329,7 +337,11 @@ function serviceProblems(health: ClusterHealth): Problem[] {
           const subject = `deployment of ${first}${count > 1 ? ` and ${count - 1} more` : ""}`;
           const goBack = () => `to go back, deploy the last good definition; for the cause, run ${inLog(first)()}`;
           return isStuck
-            ? failed(subject, `has not finished after ${minutes} minutes`, goBack, "application")
+            ? forOwnerOf(
+                first,
+                answer.marathon,
+                failed(subject, `has not finished after ${minutes} minutes`, goBack, "application"),
+              )
             : warning(subject, "is running", () => health.cluster.command("status --wait"));
         }),
         ...(releasing.length === 0

@@ -1,13 +1,18 @@
 import { inflateSync } from "node:zlib";
 import { pythonProgram } from "../../lib/bundler/program";
 import type { MarathonManifest, MetronomeManifest } from "../../lib/contracts/manifests/operations";
-import type { FrameworkClientInput } from "../../lib/contracts/programs/framework-inputs";
 import type { MastersEndpoint, MesosClientInput } from "../../lib/contracts/programs/masters-inputs";
 import { HEALTH_RECORD } from "../../lib/in-place-update/health";
 import { clientTls, HealthCheck, lacksAuthority, MesosMasterHealth } from "../../lib/machine/health-check";
 import { ClusterMachine } from "../cluster/cluster-machine";
 import { clientOn } from "../cluster/frameworks";
-import type { MachineStatusInput, MarathonStatusInput, MesosStatusInput, ReleasesInput } from "../cluster/program-contracts";
+import type {
+  MachineStatusInput,
+  FrameworkStatusInput,
+  MarathonStatusInput,
+  MesosStatusInput,
+  ReleasesInput,
+} from "../cluster/program-contracts";
 import { runProgram } from "../cluster/remote";
 import type { CrashesReport, MetronomeReport } from "./workload-reports";
 
@@ -136,7 +141,7 @@ export interface MarathonReport {
   /** All applications and pods, by ID. `healthy` counts the current version, and `serving` the healthy instances of all versions. */
   readonly listed: ReadonlyArray<readonly [id: string, healthy: number, wanted: number, serving: number]>;
   readonly unhealthyCount: number;
-  /** The first of them, by ID. `healthy` counts the current version, and `outdated` the running instances of older ones. */
+  /** The first of them, by ID, with those of teams last. `healthy` counts the current version, and `outdated` the running instances of older ones. */
   readonly unhealthy: ReadonlyArray<{
     readonly id: string;
     readonly healthy: number;
@@ -148,6 +153,8 @@ export interface MarathonReport {
   }>;
   /** The agents with healthy instances, by the ID of their application or pod. Empty without `listsHosts`. */
   readonly hosts?: Readonly<Record<string, readonly string[]>>;
+  /** The addresses of the teams' applications, by ID. */
+  readonly teamUrls?: Readonly<Record<string, readonly string[]>>;
   /** Why instances have not started, by the ID of their application or pod. */
   readonly waiting?: Readonly<Record<string, string>>;
   /** The applications and pods without persistent volumes, by their constraints. Each has a field, an operator, and maybe a value. */
@@ -217,14 +224,14 @@ export async function askMesos(
 /** Without `missing`, the instances on a lost agent count as healthy until Mesos gives that agent up. */
 export function askMarathon(
   machine: ClusterMachine,
-  { client }: MarathonManifest,
+  { client, teams }: MarathonManifest,
   questions?: Pick<MarathonStatusInput, "missing" | "listsHosts">,
 ): Promise<MarathonReport> {
-  return ask(machine, "marathon", { ...clientOn(machine, client), seconds: 0, ...questions });
+  return ask(machine, "marathon", { ...clientOn(machine, client), seconds: 0, teams, ...questions });
 }
 
-export function askMetronome(machine: ClusterMachine, { client }: MetronomeManifest): Promise<MetronomeReport> {
-  return ask(machine, "metronome", { ...clientOn(machine, client), seconds: 0 });
+export function askMetronome(machine: ClusterMachine, { client, teams }: MetronomeManifest): Promise<MetronomeReport> {
+  return ask(machine, "metronome", { ...clientOn(machine, client), seconds: 0, teams });
 }
 
 export async function askForCrashes(master: ClusterMachine, checks: readonly HealthCheck[]): Promise<CrashesReport> {
@@ -266,7 +273,7 @@ interface StatusPrograms {
   readonly machine: { readonly input: MachineStatusInput; readonly report: MachineReport };
   readonly mesos: { readonly input: MesosStatusInput; readonly report: ListedMesosReport };
   readonly marathon: { readonly input: MarathonStatusInput; readonly report: MarathonReport };
-  readonly metronome: { readonly input: FrameworkClientInput; readonly report: MetronomeReport };
+  readonly metronome: { readonly input: FrameworkStatusInput; readonly report: MetronomeReport };
   readonly crashes: { readonly input: MesosClientInput; readonly report: CrashesReport };
   readonly releases: { readonly input: ReleasesInput; readonly report: ReleasesReport };
 }

@@ -38,6 +38,6 @@ export interface FailingJob {
 export interface MetronomeReport {
   readonly jobs: number;
   readonly failingCount: number;
-  /** The first of them. Those with a schedule come first. */
+  /** The first of them. Those of teams come last, and otherwise those with a schedule come first. */
   readonly failing: readonly FailingJob[];
 }

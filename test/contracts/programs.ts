@@ -2,6 +2,7 @@
 import type {
   LeaderReport,
   MachineStatusInput,
+  FrameworkStatusInput,
   MarathonStatusInput,
   MesosStatusInput,
   MoveInputs,
@@ -110,7 +111,7 @@ export interface Programs {
   "cli.status.machine": { input: MachineStatusInput; report: MachineReport };
   "cli.status.marathon": { input: MarathonStatusInput; report: MarathonReport };
   "cli.status.mesos": { input: MesosStatusInput; report: ListedMesosReport };
-  "cli.status.metronome": { input: FrameworkClientInput; report: MetronomeReport };
+  "cli.status.metronome": { input: FrameworkStatusInput; report: MetronomeReport };
   "cli.status.releases": { input: ReleasesInput; report: ReleasesReport };
   "installed.agent_identity": object;
   "installed.fill_values": { input: Readonly<Record<string, string>> };

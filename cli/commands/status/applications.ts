@@ -12,7 +12,7 @@ export interface ListedApplication {
   /** The healthy instances of its current version. */
   readonly healthy: number;
   readonly wanted: number;
-  /** Its addresses in the synthesized stacks. */
+  /** Its addresses in the synthesized stacks. For a team's application, those in Marathon. */
   readonly urls: readonly string[];
 }
 
@@ -20,7 +20,11 @@ const MAX_ROWS = 20;
 const MAX_IN_JSON = 200;
 
 /** @param nodes the machines of Marathon */
-export function applicationsOf({ listed }: MarathonReport, nodes: Nodes, stacks: readonly Stack[]): ListedApplication[] {
+export function applicationsOf(
+  { listed, teamUrls = {} }: MarathonReport,
+  nodes: Nodes,
+  stacks: readonly Stack[],
+): ListedApplication[] {
   const outputs = stacksDeployingTo(nodes, stacks).map(
     ({ json }) => (json.output?.application_urls?.value ?? {}) as Record<string, unknown>,
   );
@@ -28,7 +32,9 @@ export function applicationsOf({ listed }: MarathonReport, nodes: Nodes, stacks:
     outputs
       .flatMap((output) => output[id] ?? [])
       .flatMap((url) => (typeof url === "string" && withReferences(url, nodes.stack.state)) || []);
-  return listed.slice(0, MAX_IN_JSON).map(([id, healthy, wanted]) => ({ id, healthy, wanted, urls: [...new Set(urlsOf(id))] }));
+  return listed
+    .slice(0, MAX_IN_JSON)
+    .map(([id, healthy, wanted]) => ({ id, healthy, wanted, urls: [...new Set(teamUrls[id] ?? urlsOf(id))] }));
 }
 
 /** Staging and production have the same IDs. A separate stack reads the state of the one that has its Marathon. */

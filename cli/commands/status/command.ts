@@ -42,7 +42,7 @@ export function statusCommand(): Command {
     .summary("show the health of a running cluster, and the next command for each problem")
     .description(
       "Shows the machines, zones, quorums, agents, frameworks, and applications of a running cluster, with their addresses, and its disks, pending changes and reboots, backups, and " +
-        "certificates. Names failing applications and jobs, with the cause. Warns about EC2's scheduled events and failed status checks. For a lost quorum, it lists the steps of the recovery. Exits with 0 if it is healthy, even with warnings, with 2 if it is not, and with 1 if the command cannot tell. " +
+        "certificates. Names failing applications and jobs, with the cause. Those of teams cause only warnings. Warns about EC2's scheduled events and failed status checks. For a lost quorum, it lists the steps of the recovery. Exits with 0 if it is healthy, even with warnings, with 2 if it is not, and with 1 if the command cannot tell. " +
         "Changes nothing in the cluster or its state, but initializes Terraform if a stack's folder needs it. Needs Terraform, the AWS CLI, and the machines' access.",
     )
     .argument(...STACKS_ARGUMENT)

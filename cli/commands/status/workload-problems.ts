@@ -1,8 +1,9 @@
+import type { MarathonManifest } from "../../../lib/contracts/manifests/operations";
 import { Nodes } from "../../cluster/cluster";
 import { shortHost } from "../../cluster/names";
 import { Advice } from "../../health/advice";
 import { ClusterHealth } from "../../health/cluster-health";
-import { failed, notChecked, Problem, warning } from "../../health/problems";
+import { failed, forOwnerOf, notChecked, Problem, warning } from "../../health/problems";
 import { ifAnswered, NoAnswer } from "../../health/reading";
 import { MarathonReport } from "../../health/reports";
 import { Crash, FailingJob } from "../../health/workload-reports";
@@ -18,11 +19,14 @@ export function workloadProblems(health: ClusterHealth, workloads: Workloads): P
   const commandOn = (nodes: Nodes) => (words: string) => health.cluster.command(words, nodes.stack);
   return [
     ...health.marathons.flatMap(({ nodes, marathon, report }) =>
-      report instanceof NoAnswer ? [] : applicationProblems(report, crashesIn(health, workloads, marathon), commandOn(nodes)),
+      report instanceof NoAnswer
+        ? []
+        : applicationProblems(marathon, report, crashesIn(health, workloads, marathon), commandOn(nodes)),
     ),
     ...workloads.metronomes.flatMap(({ nodes, metronome, report }) => {
       const crashes = crashesIn(health, workloads, metronome);
-      return ifAnswered(report)?.failing.map((job) => jobProblem(job, crashes.get(job.id), commandOn(nodes))) ?? [];
+      const { failing = [] } = ifAnswered(report) ?? {};
+      return failing.map((job) => forOwnerOf(job.id, metronome, jobProblem(job, crashes.get(job.id), commandOn(nodes))));
     }),
     // Without a healthy machine, the machines have their own problems.
     ...workloads.metronomes.flatMap(({ metronome, from, report }) =>
@@ -46,7 +50,12 @@ export function keepsCrashing({ isLooping, state }: Crash): boolean {
   return isLooping && state !== "TASK_FINISHED";
 }
 
-function applicationProblems(report: MarathonReport, crashes: ReadonlyMap<string, Crash>, command: CommandLine): Problem[] {
+function applicationProblems(
+  marathon: MarathonManifest,
+  report: MarathonReport,
+  crashes: ReadonlyMap<string, Crash>,
+  command: CommandLine,
+): Problem[] {
   const lacking = report.unhealthy.map(({ id, healthy, wanted, outdated = 0, missing = [] }) => {
     const [crash, waiting] = [crashes.get(id), report.waiting?.[id]];
     const others = [
@@ -58,12 +67,13 @@ function applicationProblems(report: MarathonReport, crashes: ReadonlyMap<string
     const what = `${healthy} of ${wanted} instances are healthy${uncounted}${causes}`;
     const withoutCrash = () =>
       waiting === undefined ? command(`logs ${id}`) : "see docs/troubleshooting.md#an-application-does-not-start";
-    return failed(`application ${id}`, what, crash === undefined ? withoutCrash : forCrash(crash, command), "application");
+    const next = crash === undefined ? withoutCrash : forCrash(crash, command);
+    return forOwnerOf(id, marathon, failed(`application ${id}`, what, next, "application"));
   });
   const restarting = hiddenCrashes(report, crashes).flatMap((crash) => {
     const [subject, cause, next] = [`application ${crash.id}`, describeCrash(crash), forCrash(crash, command)];
     if (keepsCrashing(crash)) {
-      return failed(subject, `keeps crashing; ${cause}`, next, "application");
+      return forOwnerOf(crash.id, marathon, failed(subject, `keeps crashing; ${cause}`, next, "application"));
     }
     if (crash.isLooping) {
       return warning(subject, `keeps exiting, and Marathon restarts it; ${cause}`, next);

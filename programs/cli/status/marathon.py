@@ -1,11 +1,12 @@
 """Reports the leader of Marathon, its running deployments, and the healthy instances of its applications and pods.
 
 Besides those of the client, the input can have the field `missing`: the host names of agents whose instances do not count.
-With `listsHosts`, the report also says where the healthy instances run.
+With `listsHosts`, the report also says where the healthy instances run. `teams` has the manifests of the teams, whose failures come
+last in each list that has a limit.
 """
 
 import time
-from typing import Dict, List, Set, Tuple
+from typing import Dict, List, Sequence, Set, Tuple
 
 from programs.api.aliases import Json
 from programs.api.frameworks.framework_client import FrameworkClient
@@ -16,6 +17,7 @@ from programs.api.releases.open_releases import open_releases, seconds_running
 from programs.api.volumes.persistent_volumes import declaring_volumes
 from programs.api.frameworks.step import Step, read_input
 from programs.cli.report import MAX_REPORTED, report
+from programs.cli.status.team_urls import team_urls
 from programs.shared.marathon_health import (
     all_results,
     healthy_tasks,
@@ -25,6 +27,7 @@ from programs.shared.marathon_health import (
     running_in,
     step_seconds,
 )
+from programs.shared.owners import team_of
 
 MAX_DEPLOYMENTS = 20
 
@@ -83,8 +86,18 @@ def serving_hosts(app):
     return sorted({task["host"] for task in healthy_tasks(app) or unchecked if task["host"]})
 
 
-def marathon_status(client, missing, lists_hosts):
-    # type: (FrameworkClient, Set[str], bool) -> Json
+def urls_of_teams(apps, teams):
+    # type: (List[Json], Sequence[Json]) -> Dict[str, List[str]]
+    routed = [team for team in teams if "routing" in team]
+    return {app["id"]: team_urls(app, team["routing"]) for team in routed for app in apps if team_of(app["id"], [team["name"]])}
+
+
+def marathon_status(client, missing, lists_hosts, teams=()):
+    # type: (FrameworkClient, Set[str], bool, Sequence[Json]) -> Json
+    def is_of_team(name):
+        # type: (str) -> bool
+        return team_of(name, [team["name"] for team in teams]) is not None
+
     deployments = sorted(filter(affected, client.get("/v2/deployments")), key=lambda item: item["version"])
     apps = read_applications(client)
     # Marathon has pods since 1.4.
@@ -92,25 +105,30 @@ def marathon_status(client, missing, lists_hosts):
     by_id = {app["id"]: app for app in apps + [pod_as_application(pod, deployments) for pod in pods]}
     healths = [application_health(missing, app) for _, app in sorted(by_id.items())]
     unhealthy = [item for item in healths if item["healthy"] < item["wanted"]]
+    unhealthy.sort(key=lambda item: is_of_team(item["id"]))
+    waiting = sorted(waiting_reasons(client).items(), key=lambda item: (is_of_team(item[0]), item[0])) if unhealthy else []
+    summarized = sorted(deployments, key=lambda item: all(map(is_of_team, affected(item))))[:MAX_DEPLOYMENTS]
     return {
         "leader": client.get("/v2/leader")["leader"].split(":")[0],
         "applications": len(healths),
         "listed": [[item["id"], item["healthy"], item["wanted"], item["serving"]] for item in healths],
         "unhealthy": unhealthy[:MAX_REPORTED],
         "unhealthyCount": len(unhealthy),
-        "waiting": dict(sorted(waiting_reasons(client).items())[:MAX_REPORTED]) if unhealthy else {},
+        "waiting": dict(waiting[:MAX_REPORTED]),
+        "teamUrls": urls_of_teams(apps, teams),
         "hosts": {name: serving_hosts(app) for name, app in by_id.items()} if lists_hosts else {},
         "constrained": by_constraints(apps, pods),
         "usesVolumes": bool(declaring_volumes(apps, pods)),
         "releasing": sorted(name for release in open_releases(deployments, apps, pods) for name in release["atRisk"]),
-        "deployments": [deployment_summary(item, by_id) for item in deployments[:MAX_DEPLOYMENTS]],
+        "deployments": [deployment_summary(item, by_id) for item in summarized],
     }
 
 
 def main():
     # type: () -> None
     params = read_input()
-    report(marathon_status(FrameworkClient(Step(params)), set(params.get("missing", [])), params.get("listsHosts", False)))
+    client, missing = FrameworkClient(Step(params)), set(params.get("missing", []))
+    report(marathon_status(client, missing, params.get("listsHosts", False), params.get("teams", [])))
 
 
 if __name__ == "__main__":
