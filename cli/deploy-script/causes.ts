@@ -1,11 +1,8 @@
+import { isOfTransport } from "../aws/transport-lines";
 import { TerraformError } from "./stack-log";
 
 const PREFIX = "mesos-constructs: ";
 const MAX_LINES = 12;
-
-/** What Systems Manager's agent and its step add to the message of a failed script. */
-const OF_TRANSPORT =
-  /^mesos-constructs: (the command \S+ on \S+ ended with Failed$|still waiting )|^failed to run commands: exit status \d+$/;
 
 /** The lines that explain an error. */
 export function causeOf({ title, details, output }: TerraformError): string[] {
@@ -19,7 +16,7 @@ export function causeOf({ title, details, output }: TerraformError): string[] {
     return details.slice(-MAX_LINES);
   }
 
-  const lines = output.filter((line) => output.length === 1 || !OF_TRANSPORT.test(line));
+  const lines = output.filter((line) => output.length === 1 || !isOfTransport(line));
   return (finalMessage(lines) ?? lines.slice(-MAX_LINES)).map((line) => line.replace(PREFIX, ""));
 }
 

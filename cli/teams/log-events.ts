@@ -27,5 +27,6 @@ export async function logStreams(aws: AwsCli, group: string, streamPrefix: strin
 export async function logEvents(aws: AwsCli, group: string, streamPrefix: string, since = 0): Promise<LogEvent[]> {
   const selection = [`--log-group-name=${group}`, `--log-stream-name-prefix=${streamPrefix}`, `--start-time=${since}`];
   const { events } = await aws.json<{ events: LogEvent[] }>(["logs", "filter-log-events", ...selection]);
-  return events.sort((a, b) => a.timestamp - b.timestamp);
+  // The emulated AWS of `local` ignores the prefix.
+  return events.filter(({ logStreamName }) => logStreamName.startsWith(streamPrefix)).sort((a, b) => a.timestamp - b.timestamp);
 }

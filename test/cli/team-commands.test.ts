@@ -26,6 +26,7 @@ function line(application: string, message: string, secondsAgo = 0, logStreamNam
 
 let events: Array<ReturnType<typeof line>>;
 let logGroup: string;
+let ignoresPrefix: boolean;
 let computer: InProcess;
 
 const sh = jest.fn<string, [Invocation]>();
@@ -42,7 +43,7 @@ const aws: FakeProgram = ({ args }) => {
   const logStreams = found
     .filter((each, index) => found.findIndex(({ logStreamName }) => logStreamName === each.logStreamName) === index)
     .map(({ logStreamName, timestamp }) => ({ logStreamName, creationTime: timestamp }));
-  return JSON.stringify(args[1] === "describe-log-streams" ? { logStreams } : { events: found });
+  return JSON.stringify(args[1] === "describe-log-streams" ? { logStreams } : { events: ignoresPrefix ? events : found });
 };
 
 const command = (...args: string[]) => computer.run(["--output", app.outdir, ...args]);
@@ -53,6 +54,7 @@ const failure = (text: string) => ({ status: 1, stderr: expect.stringContaining(
 beforeEach(() => {
   computer = new InProcess(app.outdir, { aws, sh });
   logGroup = "/shop";
+  ignoresPrefix = false;
   events = [
     line("shop_web", "oldest", 90_000),
     line("shop_web", "old", 3000),
@@ -139,6 +141,25 @@ describe("run in a team's project", () => {
     const { DOCUMENT, REGION, AWS_MAX_ATTEMPTS, REQUEST = "" } = sh.mock.calls[0][0].env ?? {};
     expect([DOCUMENT, REGION, AWS_MAX_ATTEMPTS]).toEqual(["mesos-constructs.prod.shop", "eu-west-1", "1"]);
     expect(JSON.parse(String(gunzipSync(Buffer.from(REQUEST, "base64")))).command).toEqual(words);
+  });
+
+  test("prints the lines about the transport only if the result is unknown", async () => {
+    const transport = [
+      ...started,
+      "still waiting: /shop/run-1 has not ended",
+      "could not remove /shop/run-1; ask the platform to delete it",
+      "failed to run commands: exit status 1",
+      "mesos-constructs: the command 0b on i-1 ended with Failed",
+    ];
+    const messagesAfter = async (last: string) => (await migrate([...transport, last])).stderr.trim().split("\n").slice(1);
+
+    expect(await messagesAfter(`${RUN_RESULT}7`)).toEqual(["could not remove /shop/run-1; ask the platform to delete it"]);
+    expect(await messagesAfter("")).toEqual(expect.arrayContaining(transport));
+  });
+
+  test("prints only its own task's output if the emulated AWS returns all streams", async () => {
+    ignoresPrefix = true;
+    expect((await migrate([...started, `${RUN_RESULT}0`])).stdout).toBe("migrated\n");
   });
 
   test("tells missing output from a failure", async () => {

@@ -18,7 +18,7 @@ export function runCommand(): Command {
     .description(
       "Prints the task's output, and exits with its status. A command gets the deployed application's image, variables, secrets, and resources, " +
         "but no ports and no traffic. It never runs twice. Ctrl-C stops the task. After a lost connection, the command reconnects. " +
-        `Redirected output stays unchanged. Exits with ${EXIT.unknown} if the result is unknown, and with ${EXIT.incomplete} after a success ` +
+        `Redirected output stays unchanged, but lacks the routine messages of Mesos' executor. Exits with ${EXIT.unknown} if the result is unknown, and with ${EXIT.incomplete} after a success ` +
         `whose output or removal is incomplete. A task's own status ${EXIT.incomplete} becomes 1. ` +
         SESSION_NEEDS +
         " A team's project needs only the AWS CLI. There, the output follows at the end, and Ctrl-C does not stop the task.",

@@ -61,7 +61,8 @@ export class RunTasks {
   }
 
   private async printOutput(task: Task): Promise<void> {
-    const output = this.outputs.get(task.id) ?? new TaskOutput(this.mesos, task, sinkFor, { interrupt: this.interrupt });
+    const output =
+      this.outputs.get(task.id) ?? new TaskOutput(this.mesos, task, sinkFor, { interrupt: this.interrupt, hidesExecutor: true });
     this.outputs.set(task.id, output);
     const read = () => this.errors.catchAndPrintOnce(`the output of ${task.name}`, () => output.read(task.hasEnded));
     let exists = await read();

@@ -2,6 +2,7 @@ import { randomBytes } from "node:crypto";
 import { setTimeout } from "node:timers/promises";
 import { SENDING, TeamAction } from "../../../lib/contracts/teams/call";
 import { MAX_REQUEST_SECONDS, RUN_RESULT, RUN_STREAMS } from "../../../lib/contracts/teams/request";
+import { isOfTransport } from "../../aws/transport-lines";
 import { Failure } from "../../failure";
 import { isApplication } from "../../tasks/task";
 import { ASK_FOR_LOGS, logEvents } from "../../teams/log-events";
@@ -24,7 +25,12 @@ export async function runForTeam(team: Team, id: string, command: readonly strin
   const { stdout, stderr } = await team.send(requestFor(id, command));
   const lines = String(stdout).split("\n");
   const after = (start: string) => lines.find((line) => line.startsWith(start))?.slice(start.length);
-  printError(`${stdout}${stderr}`.trim());
+  const result = after(RUN_RESULT) ?? "";
+  const hasResult = /^\d+$/.test(result);
+
+  // Without a result, the IDs of the machine and the command help to find it.
+  const messages = [...lines, ...stderr.split("\n")].filter((line) => line !== "" && !(hasResult && isRoutine(line)));
+  messages.forEach((line) => printError(line));
   if (after(SENDING) === undefined) {
     throw new Failure(`${id} has not run`, "correct the error above, and run the command again");
   }
@@ -32,8 +38,7 @@ export async function runForTeam(team: Team, id: string, command: readonly strin
   const streams = after(RUN_STREAMS);
   const hasOutput = group !== undefined && streams !== undefined && (await printOutput(team, id, group, streams));
 
-  const result = after(RUN_RESULT) ?? "";
-  if (!/^\d+$/.test(result)) {
+  if (!hasResult) {
     throw new UnknownResult(id, "the machine has reported no exit status");
   }
   const status = Number(result);
@@ -41,6 +46,10 @@ export async function runForTeam(team: Team, id: string, command: readonly strin
     return hasOutput || group === undefined ? 0 : EXIT.incomplete;
   }
   return status === EXIT.incomplete ? 1 : status;
+}
+
+function isRoutine(line: string): boolean {
+  return [SENDING, RUN_STREAMS, RUN_RESULT, "still waiting: "].some((start) => line.startsWith(start)) || isOfTransport(line);
 }
 
 function requestFor(id: string, command: readonly string[]): TeamAction {

@@ -219,3 +219,12 @@ test.each([
   expect(await tasks.run("run", ...args)).toEqual({ status: 1, stdout: "", stderr: expect.stringContaining(message) });
   expect(posted()).toEqual([]);
 });
+
+test("omits the executor's routine messages, but not its warnings", async () => {
+  const logged = (level: string) => `${level}0101 12:00:00.123456  4711 executor.cpp:154] message ${level}`;
+  const script = `printf '%s\\n' '${logged("I")}' '${logged("W")}' own >&2`;
+  const { status, stderr } = await tasks.run("run", WEB.id, "--", "sh", "-c", script);
+
+  expect([status, stderr]).toEqual([0, expect.stringContaining(`${logged("W")}\nown\n`)]);
+  expect(stderr).not.toContain(logged("I"));
+});
