@@ -12,6 +12,9 @@ const MAX_CAUSES = 3;
 const DEPLOY = advised("npm run deploy");
 const RETRY = "Correct the cause, and run the same command again.";
 
+/** A team's refusal speaks only of its own request. Other steps of the deployment can have changed something. */
+const UNCHANGED = / Nothing has changed\.?$/;
+
 export interface Ending {
   readonly status: number;
   readonly isInterrupted: boolean;
@@ -25,7 +28,9 @@ const indented = (lines: readonly string[]) => lines.map((line) => `  ${line}`);
 export function deploymentResult(log: DeploymentLog, ending: Ending): string[] {
   const stacks = [...log.stacks.values()];
   return [
-    ...stacks.flatMap((stack) => (log.isDeployed(stack) ? successOf(stack) : failureOf(stack, ending))),
+    ...stacks.flatMap((stack) =>
+      log.isDeployed(stack) ? successOf(stack) : [...failureOf(stack, ending), ...removalsOf(stack)],
+    ),
     ...indented(addressLines(log.outputs)),
     ...nextSteps(stacks, log, ending),
   ];
@@ -48,7 +53,7 @@ function failureOf({ name, awaitsApproval, errors }: StackLog, { status, isInter
   }
 
   const causes = errors.slice(0, MAX_CAUSES).flatMap((error) => {
-    const [first = error.title, ...rest] = causeOf(error);
+    const [first = error.title, ...rest] = causeOf(error).map((line) => line.replace(UNCHANGED, ""));
     return error.resource === undefined || first.startsWith("[")
       ? [first, ...rest]
       : [`${error.resource}:`, ...indented([first, ...rest])];
@@ -59,6 +64,11 @@ function failureOf({ name, awaitsApproval, errors }: StackLog, { status, isInter
     ...indented(causes),
     ...indented(others.length > 0 ? [`Further errors: ${others.join(", ")}`] : []),
   ];
+}
+
+/** Removals run first, so a renamed application can be gone although its successor has failed. */
+function removalsOf({ removed }: StackLog): string[] {
+  return removed.size === 0 ? [] : ["Before that, it removed these applications and jobs:", ...indented([...removed])];
 }
 
 function nextSteps(

@@ -14,6 +14,9 @@ const PROVISIONER_ROUTINE =
 /** The place in cdk.tf.json, which users have not written. */
 const SOURCE = /^ *(on \S+ line \d+|\d+: |[├│]|$)/;
 
+/** What `programs/api/remove_application.py` and `remove_job.py` print. Terraform also destroys the removals of retained ones. */
+const REMOVED = /^removed (\S+)$/;
+
 const MAX_KEPT_LINES = 100;
 
 export interface TerraformError {
@@ -27,6 +30,8 @@ export interface TerraformError {
 /** Follows Terraform's output for one stack. */
 export class StackLog {
   public readonly errors: TerraformError[] = [];
+  /** The IDs of the applications and jobs that the deployment has removed. */
+  public readonly removed = new Set<string>();
   /** The numbers of changed resources. It is set only after a complete apply. */
   public summary?: string;
   /** Whether Terraform has asked for the approval, and has done nothing since. */
@@ -72,6 +77,10 @@ export class StackLog {
     if (provisioner !== undefined) {
       if (PROVISIONER_ROUTINE.test(message)) {
         return undefined;
+      }
+      const [, id] = REMOVED.exec(message) ?? [];
+      if (id !== undefined) {
+        this.removed.add(id);
       }
       this.provisioners.set(resource, [...(this.provisioners.get(resource) ?? []), message].slice(-MAX_KEPT_LINES));
     } else if (REFRESH.test(message)) {

@@ -97,6 +97,27 @@ describe("a failed deployment", () => {
     ]);
   });
 
+  test("lists what it has removed, and does not say that nothing has changed", () => {
+    const removal = (key: string, line: string) => `terraform_data.removals["${key}"] (local-exec): ${line}`;
+    const removals = [
+      removal("application /shop/web", "removed /shop/web"),
+      removal("application /shop/kept", "keeping /shop/kept, because its removal policy is RETAIN"),
+      removal("job shop.report", "removed the schedule default of shop.report"),
+      removal("job shop.report", "removed shop.report"),
+    ];
+    const refusal = failedStep("mesos-constructs: [shop/Site] refused for the team shop: no such role. Nothing has changed");
+
+    expect(resultOf([PROD, ...removals, ...refusal])).toEqual([
+      "The deployment of prod failed:",
+      "  [shop/Site] refused for the team shop: no such role.",
+      "Before that, it removed these applications and jobs:",
+      "  /shop/web",
+      "  shop.report",
+      RETRY,
+    ]);
+    expect(resultOf([PROD, ...removals], { status: 130, isInterrupted: true })).toContain("  /shop/web");
+  });
+
   test("is no success although cdktn lists its outputs", () => {
     expect(resultOf([PROD, "Error: A", "prod"])).toEqual(["The deployment of prod failed:", "  A", RETRY]);
   });
