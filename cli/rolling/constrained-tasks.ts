@@ -1,3 +1,4 @@
+import { DEDICATED_ATTRIBUTE, POOL_ATTRIBUTE } from "../../lib/contracts/stack/pool-attributes";
 import { ClusterMachine } from "../cluster/cluster-machine";
 import { namesOf } from "../cluster/names";
 import { ClusterHealth } from "../health/cluster-health";
@@ -55,6 +56,13 @@ export function keepsApart({ constrained = [], listed }: MarathonReport, id: str
 }
 
 function lineFor(constraint: Constraint, ids: readonly string[], agents: Batch): string {
+  // The library adds these constraints, so users can neither recognize nor change them.
+  if ([DEDICATED_ATTRIBUTE, POOL_ATTRIBUTE].includes(constraint[0])) {
+    return (
+      `Instances of ${shortList(ids)} cannot move away from ${namesOf(agents)}, because their pools have no other agent. ` +
+      "They are down while their agent is drained, unless you add an agent."
+    );
+  }
   return (
     `The constraint ${constraint.filter((part) => part !== "").join(":")} keeps instances of ${shortList(ids)} from moving away from ` +
     `${namesOf(agents)}. They are down while their agent is drained, unless you add an agent or change the constraint.`

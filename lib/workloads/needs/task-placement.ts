@@ -1,5 +1,6 @@
+import { DEDICATED_ATTRIBUTE } from "../../contracts/stack/pool-attributes";
 import { ConfigurationError } from "../../core/errors";
-import { DEDICATED_ATTRIBUTE, isDedicated } from "../../mesos/agents/offers/pool-selector";
+import { isDedicated } from "../../mesos/agents/offers/pool-selector";
 import { IMesosAgentPool } from "../../mesos/cluster";
 import { avoidsDedicatedPools } from "../placement/matching-agents";
 import { canEverRun, TaskNeeds } from "./task-needs";

@@ -1,6 +1,7 @@
+import { DEDICATED_ATTRIBUTE } from "../../contracts/stack/pool-attributes";
 import { ErrorDetails } from "../../core/errors";
 import { isUnresolved } from "../../machine/unresolved";
-import { DEDICATED_ATTRIBUTE, isDedicated } from "../../mesos/agents/offers/pool-selector";
+import { isDedicated } from "../../mesos/agents/offers/pool-selector";
 import { IMesosAgentPool, IMesosMasters, lacksDocker } from "../../mesos/cluster";
 import { Agents, satisfying, valuesOf } from "./agent-values";
 import { Constraint, isHostname } from "./constraints";

@@ -167,6 +167,20 @@ describe("with agents in the zones a, b, c, and c", () => {
     expect(linesOf(DRAIN)).toEqual(blocking === undefined ? [] : [warning(blocking, "agent-1")]);
   });
 
+  test.each(["dedicated_pool:UNLIKE:.+", "dedicated_pool:LIKE:Search", "agent_pool:LIKE:Search"])(
+    "does not advise changing the library's constraint %s",
+    (text) => {
+      const [field, operator, value] = text.split(":");
+      const [own, other] = operator === "LIKE" ? [{ [field]: value }, {}] : [{}, { [field]: "Search" }];
+      constrain(text, 1);
+      sketch.reports = { ...sketch.reports, mesos: { attributes: [own, other, other, other] } };
+
+      expect(linesOf(DRAIN)).toEqual([
+        "Instances of /web cannot move away from agent-1, because their pools have no other agent. They are down while their agent is drained, unless you add an agent.",
+      ]);
+    },
+  );
+
   test("only drained agents are away at the same time", () => {
     constrain("zone:UNIQUE", 3);
     expect(linesOf(DRAIN, "", "agent-3 agent-4")).toEqual([warning("zone:UNIQUE", "agent-3, agent-4")]);

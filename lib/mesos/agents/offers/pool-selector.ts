@@ -1,4 +1,5 @@
 import { IConstruct } from "constructs";
+import { DEDICATED_ATTRIBUTE, POOL_ATTRIBUTE } from "../../../contracts/stack/pool-attributes";
 import { ConfigurationError } from "../../../core/errors";
 import { lastingPath } from "../../../core/lasting-path";
 import { escapeRegExp } from "../../../core/regular-expressions";
@@ -6,12 +7,6 @@ import { INodes } from "../../../nodes/nodes";
 import type { IMesosAgentPool } from "../../cluster";
 import type { MesosAgentPoolProps } from "../mesos-agent-pool-props";
 import type { PoolSettings } from "../pool-settings";
-
-/** The attribute with the name of a dedicated pool. One constraint avoids all of these pools. */
-export const DEDICATED_ATTRIBUTE = "dedicated_pool";
-
-/** The attribute with the name of an autoscaling pool, if a workload names that pool. */
-const POOL_ATTRIBUTE = "agent_pool";
 
 /** The field and the regular expression of a constraint LIKE that matches exactly the agents of one pool. */
 export interface PoolSelector {
