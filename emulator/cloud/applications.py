@@ -12,6 +12,7 @@ import fleet
 import load_balancers
 from instance import text_of
 from namespaces import opened_in
+from own_names import team_site_of
 from project import Json, Refusal, needs
 from target_group import Server
 
@@ -51,7 +52,7 @@ def listening() -> dict[str, str]:
 
 def connect_to_host(host: str) -> socket.socket:
     """Traefik serves the hosts of routes. Other applications get their requests directly."""
-    route = next((each for each in needs["routes"] if each["host"] == host), None)
+    route = next((each for each in needs["routes"] if each["host"] == host), None) or team_site_of(host)
     if route is None:
         return connect_to_any([server for name, servers in task_ports().items() if host_of(name) == host for server in servers])
 

@@ -30,6 +30,12 @@ def site_of(url: str) -> Json:
     return max(found, key=lambda each: (each["isHttps"], not each["hasTls"], len(each["host"])), default=None)
 
 
+def team_site_of(host: str) -> Json:
+    """The site of the team that can have this host. Clients without the token must not reach other sites, such as Jenkins."""
+    found = [each for each in needs["sites"] if "team" in each and fnmatchcase(host, each["host"])]
+    return max(found, key=lambda each: (each["host"] == host, each["isHttps"]), default=None)
+
+
 def serve(request: BaseHTTPRequestHandler, connect: Callable[[Json, str], socket.socket]) -> bool:
     """Acts as the load balancer. Returns False, and sends nothing, if the request is for a different server."""
     scheme = "https" if isinstance(request.connection, ssl.SSLSocket) else "http"

@@ -116,6 +116,8 @@ def first_files(machine: Machine) -> dict[str, str | bytes]:
         # There, systemd in a container sometimes misses that a service has stopped, and waits for it. cloud-init's units would wait forever.
         files["usr/lib/systemd/system.conf.d/stop.conf"] = "[Manager]\nDefaultTimeoutStopSec=30\n"
         files["usr/lib/systemd/system/cloud-.service.d/stop.conf"] = "[Service]\nTimeoutStopSec=10\n"
+        # A login would wait two minutes for the user manager of the previous one. An empty file masks the unit.
+        files["etc/systemd/system/user@.service"] = ""
     return files
 
 

@@ -7,6 +7,7 @@ import { runAttached } from "./attached";
 import { CACHE, Emulator } from "./emulator";
 import { Engine, ENGINE_VARIABLE } from "./engine";
 import { IMAGES, REGISTRY_VARIABLE } from "./images";
+import { joinCluster } from "./join";
 import { printOverview } from "./overview";
 import { synthesize } from "./synthesize";
 import { up } from "./up";
@@ -31,6 +32,12 @@ export function localCommand(): Command {
     .action(up);
 
   local
+    .command("join")
+    .description("in a team's project: use the local cluster of the platform's project, until local down")
+    .argument("<folder>", "the folder in which you have run local up")
+    .action(joinCluster);
+
+  local
     .command("run")
     .description("run a command against the local cluster, such as: local run -- npm run deploy")
     .usage("-- <command...>")
@@ -41,7 +48,7 @@ export function localCommand(): Command {
   local
     .command("list")
     .description("print the machines, and the addresses of web UIs and applications")
-    .action(() => printOverview(new Workspace()));
+    .action(() => printOverview(new Workspace(new Workspace().platform)));
 
   const switches = [
     [
@@ -68,7 +75,7 @@ export function localCommand(): Command {
 
   local
     .command("down")
-    .description("remove the local cluster with its data and its state")
+    .description("remove the local cluster with its data and its state; after local join, only stop using it")
     .option("--purge", "also remove the images and the cache of downloads, which all projects share")
     .action(down);
 
@@ -96,9 +103,13 @@ async function run(words: string[]): Promise<void> {
 async function down({ purge }: { readonly purge?: boolean }): Promise<void> {
   const workspace = new Workspace();
   const engine = await Engine.find(workspace.savedSettings?.engine);
-  print(
-    (await new Emulator(workspace).remove(engine)) ? "Removed the local cluster." : `${workspace.project} has no local cluster.`,
-  );
+  if (workspace.hasJoined) {
+    workspace.leave();
+    print(`This project no longer uses the local cluster of ${workspace.platform}. Its applications stay there.`);
+  } else {
+    const hasRemoved = await new Emulator(workspace).remove(engine);
+    print(hasRemoved ? "Removed the local cluster." : `${workspace.project} has no local cluster.`);
+  }
   if (purge) {
     const others = await engine.run("ps", "--all", `--filter=volume=${CACHE}`, "--format={{.Names}}");
     if (others !== "") {

@@ -11,7 +11,7 @@ import { checkArchitecture } from "./architecture";
 import { DEBIAN } from "./images";
 import { patternOf } from "./machine-pattern";
 import { Block, Configuration } from "./redirect";
-import { Route, routesOf, Site, sitesOf, softwareHostsOf } from "./sites";
+import { Route, routesOf, Site, sitesOf, softwareHostsOf, teamSitesOf } from "./sites";
 import { Software } from "./software";
 import { StandIns, standInsOf } from "./stand-ins";
 
@@ -76,7 +76,7 @@ export function needsOf(stacks: readonly Stack[], software: Software, architectu
     systems,
     machines,
     routes: stacks.flatMap((stack) => routesOf(stack, stacks)),
-    sites: stacks.flatMap(sitesOf),
+    sites: stacks.flatMap((stack) => [...sitesOf(stack), ...teamSitesOf(stack, stacks)]),
     softwareHosts: softwareHostsOf(stacks, software),
     standIns,
     secrets: secretNamesOf(stacks),

@@ -3,10 +3,12 @@ import { closeSync, openSync } from "node:fs";
 import { basename } from "node:path";
 import { setTimeout } from "node:timers/promises";
 import { manifestsOf } from "../../stacks/manifests";
-import { readStacks } from "../../stacks/stacks";
+import { readStacks, Stack } from "../../stacks/stacks";
 import { columns, print } from "../../terminal/output";
 import { Emulator } from "./emulator";
 import { lastLines } from "./engine";
+import { Needs } from "./needs";
+import { tcpRoutesOf } from "./sites";
 import { lastSynthesis } from "./synthesize";
 import { Workspace } from "./workspace";
 
@@ -37,23 +39,39 @@ export async function printOverview(workspace: Workspace): Promise<void> {
   if (machines.every(({ state }) => state !== "running")) {
     return print("\nThe addresses appear when a machine has booted.");
   }
-  const sites = await webUis(workspace);
-  const routes = lastSynthesis(workspace)?.needs.routes ?? [];
-  const direct = Object.entries(await emulator.call<Record<string, string>>("applications"))
-    .filter(([id]) => !routes.some(({ application }) => application === id))
-    .map(([application, host]) => ({ application, host, path: "/" }));
-  const { port } = workspace.settings;
+  const stacks = readStacks({ output: workspace.output }, []);
+  const listening = await emulator.call<Record<string, string>>("applications");
   const addresses = [
-    ...sites,
-    ...[...routes, ...direct].map(({ application, host, path }) => [application, `http://${host}.localhost:${port}${path}`]),
+    ...(await webUis(workspace, stacks)),
+    ...applicationRows(stacks, lastSynthesis(workspace)?.needs, listening, workspace.settings.port),
   ];
   if (addresses.length > 0) {
     print(`\n${columns(addresses).join("\n")}`);
   }
 }
 
-function webUis(workspace: Workspace): Promise<string[][]> {
-  const sites = readStacks({ output: workspace.output }, []).flatMap((stack) =>
+/** @param listening the host names of the applications that accept connections, by ID */
+export function applicationRows(
+  stacks: readonly Stack[],
+  needs: Needs | undefined,
+  listening: Readonly<Record<string, string>>,
+  port: number,
+): string[][] {
+  const { routes = [], sites = [] } = needs ?? {};
+  const tcpRoutes = stacks.flatMap(tcpRoutesOf);
+  const hasRoute = (id: string) => [...routes, ...tcpRoutes].some(({ application }) => application === id);
+  const local = (host: string, path = "/") => `http://${host}.localhost:${port}${path}`;
+
+  return [
+    ...routes.map(({ application, host, path }) => [application, local(host, path)]),
+    ...tcpRoutes.map(({ application, url }) => [application, `${url} (only from the machines)`]),
+    ...Object.entries(listening).flatMap(([id, host]) => (hasRoute(id) ? [] : [[id, local(host)]])),
+    ...sites.flatMap(({ team, host }) => (team === undefined ? [] : [[`routes of the team ${team}`, local(host)]])),
+  ];
+}
+
+function webUis(workspace: Workspace, stacks: readonly Stack[]): Promise<string[][]> {
+  const sites = stacks.flatMap((stack) =>
     manifestsOf(stack).flatMap(({ operations }) => {
       const services = operations.machines.flatMap(({ started }) => started).filter((service) => service in SITES);
       return services.map((service) => `${SITES[service]} ${basename(String(stack.directory))}`);

@@ -17,6 +17,8 @@ export interface Site {
   readonly port: number;
   /** Whether the servers' port uses TLS. */
   readonly hasTls: boolean;
+  /** The team that can release applications with this name. */
+  readonly team?: string;
 }
 
 /** An address of an application at Traefik. */
@@ -59,6 +61,35 @@ export function sitesOf(stack: Stack): Site[] {
   const [traefik] = publicServersOf(stack);
   const hosts = traefik === undefined ? [] : publicDomainsOf(stack).flatMap((domain) => [domain, `*.${domain}`]);
   return [...hosts.map((host) => ({ host, isHttps: true, ...traefik })), ...jenkinsSitesOf(stack)];
+}
+
+/** The names in the teams' shares. Their applications are in other projects. */
+export function teamSitesOf(stack: Stack, all: readonly Stack[]): Site[] {
+  const [traefik] = [stack, ...all].flatMap(publicServersOf);
+  const services = manifestsOf(stack).flatMap(({ operations }) => operations.services);
+  const teams = services.flatMap((service) => (service.kind === "marathon" ? (service.teams ?? []) : []));
+
+  return teams.flatMap(({ name: team, routing }) => {
+    if (routing === undefined || traefik === undefined) {
+      return [];
+    }
+    const { domain, scheme, portSuffix, hosts, publicHosts } = routing;
+    const privateSites = literalUrls(`${scheme}://traefik${portSuffix}`).flatMap((origin) =>
+      [`${team}-*.${domain}`, ...hosts].map((host) => ({ ...nameOf(origin), host, ...serversAt(origin, traefik.pattern) })),
+    );
+    const publicSites = publicHosts.map((host) => ({ host, isHttps: true, ...traefik }));
+    return [...privateSites, ...publicSites].filter(({ host }) => literal(host)).map((site) => ({ ...site, team }));
+  });
+}
+
+/** The addresses of TCP routes, each with the ID of its application. */
+export function tcpRoutesOf({ json }: Stack): Array<{ readonly application: string; readonly url: string }> {
+  return Object.entries(json.output?.application_urls?.value ?? {}).flatMap(([application, urls]) =>
+    [urls]
+      .flat()
+      .map(String)
+      .flatMap((url) => (url.startsWith("tcp://") ? { application, url } : [])),
+  );
 }
 
 export function softwareHostsOf(stacks: readonly Stack[], { downloads }: Software): string[] {

@@ -1,9 +1,11 @@
 import { existsSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { basename, join } from "node:path";
+import { LOCAL } from "../../../lib/core/command";
 import { isForeignOutput } from "../../../lib/core/rehearsal";
 import { Failure } from "../../failure";
 import { parseJson } from "../../parse-json";
-import { foreignOutput, readStacks } from "../../stacks/stacks";
+import { manifestsOf, teamImportsOf } from "../../stacks/manifests";
+import { foreignOutput, readStacks, Stack } from "../../stacks/stacks";
 import { print } from "../../terminal/output";
 import { runAttached } from "./attached";
 import { differencesOf, sizeOf } from "./differences";
@@ -60,6 +62,36 @@ export async function synthesize(workspace: Workspace): Promise<void> {
   edit((text) => withoutLookups(JSON.parse(text)));
 
   const stacks = readStacks({ output }, []);
+  checkKind(workspace, stacks);
+  // The emulator keeps what the platform's stacks need.
+  const synthesis = workspace.hasJoined ? undefined : await prepareEmulator(workspace, stacks);
+
+  // Terraform refuses the stacks until this last step.
+  const destination = { ...settings, name: workspace.name, directory: workspace.directory, sshKey: workspace.path("ssh-key") };
+  edit((text, stack) => redirected(stack, JSON.parse(withOwnChecksums(text, synthesis?.needs.downloads ?? [])), destination));
+  if (synthesis !== undefined) {
+    workspace.write("synthesis.json", JSON.stringify(synthesis));
+  }
+}
+
+/** A team's project has no machines, so it needs those of the platform. */
+function checkKind({ hasJoined, platform }: Workspace, stacks: readonly Stack[]): void {
+  if (hasJoined && stacks.some((stack) => manifestsOf(stack).length > 0)) {
+    throw new Failure(
+      `a project with machines cannot use the local cluster of ${platform}`,
+      `run ${LOCAL} down, and start its own cluster with ${LOCAL} up`,
+    );
+  }
+  if (!hasJoined && teamImportsOf(stacks).length > 0) {
+    throw new Failure(
+      "a team's project has no machines to boot",
+      `run ${LOCAL} up in the platform's project, and then ${LOCAL} join FOLDER here`,
+    );
+  }
+}
+
+async function prepareEmulator(workspace: Workspace, stacks: readonly Stack[]): Promise<Synthesis> {
+  const { project, settings } = workspace;
   const engine = await Engine.find(settings.engine);
   const needs = needsOf(stacks, await softwareOf(stacks, project, settings.packages), engine.architecture, settings.image);
   const differences = differencesOf(stacks, needs, settings.image);
@@ -78,14 +110,10 @@ export async function synthesize(workspace: Workspace): Promise<void> {
     differences.filter((each) => !before.differences.includes(each)).forEach(print);
     await new Emulator(workspace).configure(engine, needs);
   }
-
-  // Terraform refuses the stacks until this last step.
-  const destination = { ...settings, name: workspace.name, directory: workspace.directory, sshKey: workspace.path("ssh-key") };
-  edit((text, stack) => redirected(stack, JSON.parse(withOwnChecksums(text, needs)), destination));
-  workspace.write("synthesis.json", JSON.stringify({ needs, differences, size } satisfies Synthesis));
+  return { needs, differences, size };
 }
 
-function withOwnChecksums(text: string, { downloads }: Needs): string {
+function withOwnChecksums(text: string, downloads: Needs["downloads"]): string {
   return downloads.reduce(
     (all, { checksum, ownChecksum }) => (checksum && ownChecksum ? all.replaceAll(checksum, ownChecksum) : all),
     text,

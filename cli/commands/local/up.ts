@@ -31,6 +31,13 @@ const BOOT_MINUTES = 30;
 
 export async function up(options: UpOptions): Promise<void> {
   const workspace = new Workspace();
+  if (workspace.hasJoined) {
+    throw new Failure(
+      `this project uses the local cluster of ${workspace.platform}`,
+      `deploy with ${LOCAL} run -- npm run deploy, or leave that cluster with ${LOCAL} down`,
+    );
+  }
+
   const emulator = new Emulator(workspace);
   const cli = cdkOf(workspace);
   const saved = workspace.savedSettings;

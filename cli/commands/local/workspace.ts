@@ -32,17 +32,47 @@ export interface Settings {
 /** Variables that could select a real account, a real state, or a different app. */
 const FOREIGN = /^(AWS_|TF_(CLI_ARGS|DATA_DIR|WORKSPACE|CLOUD_)|CDKTF_(APP|OUTPUT|OUTDIR)$)/;
 
+const nameOf = (project: string) => `mesos-constructs-${digestOf(project)}`;
+
+const inCache = (name: string) => resolve(process.env.XDG_CACHE_HOME || join(homedir(), ".cache"), "mesos-constructs", name);
+
 /**
  * The files of a project's local cluster, outside the project. Commands run in a folder that links to all files of the project, but has a
  * separate `cdktf.json`, output, and state.
  */
 export class Workspace {
-  public readonly project = process.env.EMULATOR_PROJECT ?? fs.realpathSync(".");
+  /** The project that has the machines. It differs from `project` after `local join`. */
+  public readonly platform: string;
   /** Also the name of the container. */
-  public readonly name = `mesos-constructs-${digestOf(this.project)}`;
-  public readonly folder = resolve(process.env.XDG_CACHE_HOME || join(homedir(), ".cache"), "mesos-constructs", this.name);
-  public readonly directory = this.path("project");
-  public readonly output = join(this.directory, DEFAULT_OUTPUT);
+  public readonly name: string;
+  public readonly folder: string;
+  public readonly directory: string;
+  public readonly output: string;
+
+  /** The place of this project's files in `folder`. So the state of a team ends with the cluster that it describes. */
+  private readonly own: string;
+
+  public constructor(public readonly project = process.env.EMULATOR_PROJECT ?? fs.realpathSync(".")) {
+    this.platform = fs.existsSync(this.joinedFile) ? fs.readFileSync(this.joinedFile, "utf8") : project;
+    this.name = nameOf(this.platform);
+    this.folder = inCache(this.name);
+    this.own = this.hasJoined ? nameOf(project) : ".";
+    this.directory = this.path(join(this.own, "project"));
+    this.output = join(this.directory, DEFAULT_OUTPUT);
+  }
+
+  public get hasJoined(): boolean {
+    return this.platform !== this.project;
+  }
+
+  /** Makes later commands in this project use the local cluster of a different one. */
+  public join({ project }: Workspace): void {
+    fs.writeFileSync(this.joinedFile, project);
+  }
+
+  public leave(): void {
+    fs.rmSync(this.joinedFile);
+  }
 
   public path(name: string): string {
     return join(this.folder, name);
@@ -66,7 +96,8 @@ export class Workspace {
   public get settings(): Settings {
     const saved = this.savedSettings;
     if (saved === undefined) {
-      throw new Failure(`${this.project} has no local cluster`, `run the command in your project's folder, after ${LOCAL} up`);
+      const fix = this.hasJoined ? `run ${LOCAL} up there` : `run the command in your project's folder, after ${LOCAL} up`;
+      throw new Failure(`${this.platform} has no local cluster`, fix);
     }
     return saved;
   }
@@ -86,7 +117,7 @@ export class Workspace {
     await once(server, "listening");
     const { port } = server.address() as AddressInfo;
     server.close();
-    [this.directory, this.path("bin")].forEach((each) => fs.mkdirSync(each, { recursive: true, mode: 0o700 }));
+    this.createFolders();
     this.write("settings.json", JSON.stringify({ ...chosen, port, region: REGION, token: randomBytes(24).toString("hex") }));
   }
 
@@ -97,6 +128,7 @@ export class Workspace {
   /** Updates the links and the programs. Returns the options with which Terraform, aws, and ssh reach only the emulated AWS. */
   public prepare(): { readonly cwd: string; readonly env: NodeJS.ProcessEnv } {
     const { engine, port, token, region } = this.settings;
+    this.createFolders();
     this.linkProject();
     this.writePrograms();
     const env = {
@@ -111,7 +143,7 @@ export class Workspace {
       AWS_EC2_METADATA_DISABLED: "true",
       // If the emulator lacks a call, fail quickly instead of trying 25 times.
       AWS_MAX_ATTEMPTS: "3",
-      PATH: [this.path("bin"), this.userPath].join(delimiter),
+      PATH: [this.path(this.programs), this.userPath].join(delimiter),
       PWD: this.directory,
       // A new folder has no lock file, without which Terraform would download its providers again.
       TF_PLUGIN_CACHE_MAY_BREAK_DEPENDENCY_LOCK_FILE: "true",
@@ -139,8 +171,21 @@ export class Workspace {
     return folders.map((folder) => resolve(folder, program)).find((file) => fs.existsSync(file) && fs.statSync(file).isFile());
   }
 
+  private get joinedFile(): string {
+    return inCache(`${nameOf(this.project)}.joined`);
+  }
+
+  /** Each project can have a different version of the command. */
+  private get programs(): string {
+    return join(this.own, "bin");
+  }
+
   private get userPath(): string {
     return process.env.EMULATOR_PATH ?? [join(this.project, "node_modules/.bin"), process.env.PATH].join(delimiter);
+  }
+
+  private createFolders(): void {
+    [this.directory, this.path(this.programs)].forEach((each) => fs.mkdirSync(each, { recursive: true, mode: 0o700 }));
   }
 
   private linkProject(): void {
@@ -152,7 +197,7 @@ export class Workspace {
     // eslint-disable-next-line no-restricted-syntax -- cdktn runs this, not the user
     const own = { app: "mesos-constructs local synthesize", output: undefined, sendCrashReports: "false" };
     const context = { ...configuration.context, [LOCAL_CONTEXT]: true };
-    this.write("project/cdktf.json", JSON.stringify({ projectId: this.name, ...configuration, ...own, context }));
+    this.write(join(this.own, "project/cdktf.json"), JSON.stringify({ projectId: this.name, ...configuration, ...own, context }));
   }
 
   private writePrograms(): void {
@@ -162,13 +207,13 @@ export class Workspace {
       aws: script(process.execPath, join(EMULATOR, "bin/aws.js")),
       tunnel: script(process.execPath, join(EMULATOR, "bin/tunnel.js")),
       ssh: script("sh", join(EMULATOR, "bin/ssh")),
-      scp: script(this.find("scp") ?? "/usr/bin/scp", "-S", this.path("bin/ssh")),
-      sftp: script(this.find("sftp") ?? "/usr/bin/sftp", "-S", this.path("bin/ssh")),
+      scp: script(this.find("scp") ?? "/usr/bin/scp", "-S", this.path(join(this.programs, "ssh"))),
+      sftp: script(this.find("sftp") ?? "/usr/bin/sftp", "-S", this.path(join(this.programs, "ssh"))),
       terraform: script("sh", join(EMULATOR, "bin/terraform")),
       tofu: script("sh", join(EMULATOR, "bin/terraform")),
       // The commands only check that it exists.
       "session-manager-plugin": "#!/bin/sh\n",
     };
-    Object.entries(programs).forEach(([name, text]) => this.write(`bin/${name}`, text, 0o700));
+    Object.entries(programs).forEach(([name, text]) => this.write(join(this.programs, name), text, 0o700));
   }
 }

@@ -3,6 +3,7 @@ import { join } from "path";
 import { App, TerraformStack } from "cdktf";
 import { differencesOf, sizeOf } from "../../../cli/commands/local/differences";
 import { needsOf } from "../../../cli/commands/local/needs";
+import { applicationRows } from "../../../cli/commands/local/overview";
 import { softwareOf } from "../../../cli/commands/local/software";
 import { manifestsOf } from "../../../cli/stacks/manifests";
 import { readStacks, Stack } from "../../../cli/stacks/stacks";
@@ -56,6 +57,34 @@ test("knows the routes, zones, and fields of secrets", () => {
   ]);
   expect(needs.standIns.zones).toEqual({ Z0123456789ABCDEFGHIJ: "com" });
   expect(needs.secrets.fields).toEqual({ [DATABASE]: ["password"] });
+});
+
+describe("a cluster with a team and a TCP route", () => {
+  const stacks = synthesized((stack) => {
+    const publicHttps = { domainName: "example.com", hostedZoneId: "Z0123456789ABCDEFGHIJ" };
+    const cluster = new mesos.MesosCluster(stack, "Cluster", { name: "prod", traefik: { publicHttps, tcpPorts: [6379] } });
+    cluster.addApplication("Redis", { image: "redis:7", port: 6379, routes: [{ tcpPort: 6379 }] });
+    cluster.addTeam("Search", { hosts: ["*.search.corp"], publicHosts: ["search.example.com"] });
+  });
+  const own = needsOf(stacks, NO_SOFTWARE, "amd64");
+
+  test("sends the team's names to Traefik", () => {
+    const traefik = { team: "search", pattern: expect.stringContaining("traefik"), hasTls: false };
+
+    expect(own.sites.filter(({ team }) => team !== undefined)).toEqual([
+      { ...traefik, host: "search-*.prod.apps.internal", port: 80, isHttps: false },
+      { ...traefik, host: "*.search.corp", port: 80, isHttps: false },
+      { ...traefik, host: "search.example.com", port: 8089, isHttps: true },
+    ]);
+  });
+
+  test("lists no HTTP address for the TCP route", () => {
+    expect(applicationRows(stacks, own, { "/redis": "redis", "/search/web": "web.search" }, 4000).slice(0, 3)).toEqual([
+      ["/redis", expect.stringMatching(/^tcp:\/\/[\w.]+:6379 \(only from the machines\)$/)],
+      ["/search/web", "http://web.search.localhost:4000/"],
+      ["routes of the team search", "http://search-*.prod.apps.internal.localhost:4000/"],
+    ]);
+  });
 });
 
 test("knows the cluster's other names, and the servers of software among them", () => {

@@ -25,6 +25,19 @@ test("the gateway keeps requests for the cluster's names in the cluster", () => 
   expect(JSON.parse(python("cloud", join(__dirname, "own-requests.py"), file, ...Object.keys(answers)))).toEqual(answers);
 });
 
+test("the computer reaches the names of teams, but no other site", () => {
+  const sites = [
+    { host: "search-*.prod.internal", team: "search", isHttps: false },
+    { host: "ci.example.com", isHttps: true },
+  ];
+  const script = `import json, sys, own_names
+own_names.needs["sites"] = json.loads(sys.argv[1])
+print(json.dumps([own_names.team_site_of(host) for host in sys.argv[2:]]))`;
+  const hosts = ["search-web.prod.internal", "blog-web.prod.internal", "ci.example.com"];
+
+  expect(JSON.parse(python("cloud", "-c", script, JSON.stringify(sites), ...hosts))).toEqual([sites[0], null, null]);
+});
+
 test("the resolver turns off its built-in zones", () => {
   const configuration = python("machines", "-c", "import resolver; print(resolver.unbound({'records': [], 'zones': []}))");
   expect(configuration).toContain('local-zone: "test." nodefault');

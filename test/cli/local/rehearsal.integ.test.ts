@@ -24,6 +24,14 @@ const { AwsProvider } = require("@cdktf/provider-aws/lib/provider");
 const { App, TerraformStack } = require("cdktf");
 const mesos = require(${JSON.stringify(join(ROOT, "lib"))});
 const app = new App({ outdir: process.env.OUTDIR });
+if (process.env.TEAM) {
+  const own = new TerraformStack(app, "search");
+  new AwsProvider(own, "aws", { region: "eu-west-1", profile: "real" });
+  const cluster = mesos.MesosCluster.fromClusterAttributes(own, "Cluster", { clusterName: "prod", teamName: "search" });
+  cluster.addApplication("Web", { image: "nginx:1.27", port: 80 });
+  app.synth();
+  process.exit();
+}
 new TerraformStack(app, "first");
 const stack = new TerraformStack(app, "trial");
 new AwsProvider(stack, "aws", { region: "eu-west-1" });
@@ -116,4 +124,46 @@ test("advice to change the lock file leads on, also without a local cluster", as
   expect((await paste(`cd real && ${RUN} mesos-constructs lock-plugins`)).stderr).toContain(
     "synthesize and run lock-plugins, both without local run",
   );
+});
+
+describe("a team's project", () => {
+  const LOCAL = "npx --no-install mesos-constructs local";
+  const team = join(folder, "team");
+  const files = join(workspace, `mesos-constructs-${digestOf(team)}`, "project");
+  const inTeam = (line: string) => paste(`cd team && ${line}`);
+
+  beforeAll(() => {
+    fs.mkdirSync(team);
+    write("team/cdktf.json", JSON.stringify({ app: `'${process.execPath}' ../build/app.js` }));
+  });
+
+  test("needs a cluster to join", async () => {
+    expect((await inTeam(`${LOCAL} join ../real`)).stderr).toContain("../real has no local cluster");
+    expect((await paste(`${LOCAL} join team`)).stderr).toContain("has its own local cluster");
+    expect((await paste(`TEAM=yes ${RUN} cdktn synth`)).stderr).toContain("local join FOLDER");
+  });
+
+  test("deploys to the platform's cluster with its own state, and leaves the platform's files alone", async () => {
+    const before = fs.readFileSync(join(workspace, "project/cdktf.json"), "utf8");
+    const calls = jest.fn();
+    emulator.on("request", ({ url }) => calls(url));
+
+    expect(await inTeam(`${LOCAL} join .. && TEAM=yes ${RUN} cdktn synth`)).toMatchObject({ status: 0 });
+
+    const stack = JSON.parse(fs.readFileSync(join(files, "cdktf.out/stacks/search/cdk.tf.json"), "utf8"));
+    expect(stack.terraform.backend).toEqual({ local: { path: join(files, "terraform.search.tfstate") } });
+    expect(stack.provider.aws).toEqual([{ region: "eu-west-1" }]);
+    expect((await inTeam(`${RUN} terraform -chdir=cdktf.out/stacks/search apply`)).stdout).toMatch(/^AKIA0000123456789012 /);
+    expect(fs.readFileSync(join(workspace, "project/cdktf.json"), "utf8")).toBe(before);
+    expect(calls).not.toHaveBeenCalledWith("/_local/configure");
+  });
+
+  test("can neither add machines to that cluster, nor replace or remove it", async () => {
+    expect((await inTeam(`${RUN} cdktn synth`)).stderr).toContain("a project with machines cannot use");
+    expect((await inTeam(`${LOCAL} up`)).stderr).toContain("this project uses the local cluster of");
+    expect((await inTeam(`${LOCAL} down`)).stdout).toContain("no longer uses");
+
+    expect(fs.existsSync(join(workspace, "settings.json"))).toBe(true);
+    expect((await inTeam(`${RUN} true`)).stderr).toContain(`${team} has no local cluster`);
+  });
 });
