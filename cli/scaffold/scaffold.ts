@@ -122,11 +122,14 @@ export interface PackageOptions {
   /** The packages that the app imports, besides the library. */
   readonly imports?: readonly string[];
   readonly scripts?: Readonly<Record<string, string>>;
+  /** Whether the project gets the script `machines`. @default true */
+  readonly hasMachines?: boolean;
 }
 
 /** The files that every project has. The packages have the versions that the library is tested with. */
 export function scaffold(stackName: string, library: LibraryPackage, options: PackageOptions = {}): Record<string, string> {
-  const { cdk = cdkFor(process.version), imports = [], scripts } = options;
+  const { cdk = cdkFor(process.version), imports = [], scripts, hasMachines = true } = options;
+  const forMachines = hasMachines && { machines: `${cdk} synth && tsx write-machines.ts` };
   const versionsOf = (names: readonly string[]) =>
     Object.fromEntries([...names].sort().map((name) => [name, library.devDependencies[name]]));
 
@@ -134,7 +137,7 @@ export function scaffold(stackName: string, library: LibraryPackage, options: Pa
     "package.json": json({
       name: `${stackName}-stack`,
       private: true,
-      scripts: { test: "tsc && jest", ...cdkScripts(cdk), machines: `${cdk} synth && tsx write-machines.ts`, ...scripts },
+      scripts: { test: "tsc && jest", ...cdkScripts(cdk), ...forMachines, ...scripts },
       dependencies: { ...versionsOf(imports), [library.name]: `file:${archiveName(library)}` },
       devDependencies: versionsOf([...TOOLS, `${cdk}-cli`]),
       prettier: { printWidth: WIDTH },
@@ -160,8 +163,8 @@ export function scaffold(stackName: string, library: LibraryPackage, options: Pa
     "jest.config.json": json({ transform: { "\\.ts$": "@swc/jest" }, setupFilesAfterEnv: ["./jest.setup.js"] }),
     "jest.setup.js": JEST_SETUP,
     "main.test.ts": TEST,
-    "write-machines.ts": WRITE_MACHINES,
-    ".gitignore": IGNORED,
+    ...(hasMachines && { "write-machines.ts": WRITE_MACHINES }),
+    ".gitignore": hasMachines ? IGNORED : IGNORED.replace(`${MACHINES_OUTPUT}/\n`, ""),
   };
 }
 

@@ -9,10 +9,11 @@ import { estimate } from "../../cli/commands/cost/estimate";
 import { checkChoices, Choices, MONTHLY_DOLLARS } from "../../cli/commands/init/choices";
 import { nextSteps } from "../../cli/commands/init/next-steps";
 import { projectFiles } from "../../cli/commands/init/project";
+import { teamImportsOf } from "../../cli/stacks/manifests";
 import { readStacks } from "../../cli/stacks/stacks";
 import * as library from "../../lib";
 import libraryPackage from "../../package.json";
-import { runIn, runProject } from "../support/projects/run-project";
+import { loadModule, runIn, runProject } from "../support/projects/run-project";
 
 const LONGEST_NAME = "a".repeat(24);
 const CHOICES = { name: "prod", region: "eu-west-1" };
@@ -56,6 +57,41 @@ test.each([
   expect(new Set(JSON.stringify(scripts).match(/cdkt[nf]/g))).toEqual(new Set([cdk]));
   expect(printed).toContain(`The scripts use ${cdk},`);
   expect(printed.match(/(?<=npm (run )?)(?!run)\w+/g)?.sort()).toEqual(Object.keys(scripts).sort());
+});
+
+describe("a team's project", () => {
+  const choices = { ...CHOICES, team: "search" };
+  const files = projectFiles(choices, libraryPackage, process.version);
+
+  test("imports the cluster, and has a test that shows its application", () => {
+    const { folder, output, stacks } = runProject(files);
+    const snapshots: unknown[] = [];
+    const globals = {
+      require: (name: string) => (name === "./main" ? { stack: stacks[0] } : loadModule(name)),
+      test: (_: string, body: () => void) => body(),
+      expect: (value: unknown) => ({ ...expect(value), toMatchSnapshot: () => snapshots.push(value) }),
+    };
+    runIn(folder, files["main.test.ts"], globals);
+
+    expect(teamImportsOf(readStacks({ output }, []))).toMatchObject([{ names: { clusterName: "prod", teamName: "search" } }]);
+    expect(snapshots).toEqual([{ "Cluster/Web": expect.stringMatching(/image: nginx[^]*id: \/search\/web/) }]);
+  });
+
+  test("has nothing of a cluster's project, and lists its scripts", () => {
+    const printed = nextSteps(choices, process.version);
+
+    expect(JSON.stringify(files) + printed).not.toMatch(/machines|hello|cost|trial/i);
+    expect(printed.match(/(?<=npm (run )?)(?!run)\w+/g)?.sort()).toEqual(
+      Object.keys(JSON.parse(files["package.json"]).scripts).sort(),
+    );
+  });
+
+  test("can be for a cluster that MesosCluster would refuse", () => {
+    const composed = { team: "search", name: `1${LONGEST_NAME}`, region: "us-west-1" };
+
+    expect(() => checkChoices(composed)).not.toThrow();
+    expect(synthesize(composed).stacks).toHaveLength(1);
+  });
 });
 
 test("the script machines writes the machines of all stacks, and removes former ones", () => {

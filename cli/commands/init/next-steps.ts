@@ -1,4 +1,4 @@
-import { LOCAL } from "../../../lib/core/command";
+import { COMMAND, LOCAL } from "../../../lib/core/command";
 import { cdkFor, CDKTN_NODE, MACHINES_OUTPUT } from "../../scaffold/scaffold";
 import { columns } from "../../terminal/output";
 import { Choices, MONTHLY_DOLLARS } from "./choices";
@@ -16,7 +16,35 @@ const COMMANDS = [
 ];
 
 /** The last output of the command. */
-export function nextSteps({ name, region, trial }: Choices, nodeVersion: string): string {
+export function nextSteps(choices: Choices, nodeVersion: string): string {
+  return choices.team === undefined ? clusterSteps(choices, nodeVersion) : teamSteps(choices.team, choices, nodeVersion);
+}
+
+function teamSteps(team: string, { name, region }: Choices, nodeVersion: string): string {
+  const commands = columns([
+    ["npm test", "compare the applications and jobs with their snapshot"],
+    ["npm run synth", "write the Terraform stack into cdktf.out"],
+    ["npm run diff", "show the plan, and change nothing"],
+    ["npm run deploy", "show the plan, ask, and release"],
+    ["npm run output", "show the applications' addresses"],
+    [`${COMMAND} logs /${team}/web`, "print the application's output"],
+    ["npm run destroy", "remove the applications and jobs"],
+  ]);
+
+  return `
+The project of the team ${team} for ${name} in ${region} is ready. Commit it, including the .tgz file.
+
+${commands.map((line) => `  ${line}`).join("\n")}
+
+${installedCdk(nodeVersion)}
+
+To deploy, you need Terraform, the AWS CLI, and credentials with the team's policy, which the platform creates.
+
+Terraform's state will be the file terraform.${team}.tfstate, which git ignores.
+If several people or a pipeline deploy, add a backend such as S3Backend first.`;
+}
+
+function clusterSteps({ name, region, trial }: Choices, nodeVersion: string): string {
   const commands = columns(COMMANDS).map((line) => `  ${line}`);
   const cost = trial
     ? `On AWS, this trial size costs about ${MONTHLY_DOLLARS.trial} US dollars a month, plus traffic and monitoring.\n` +

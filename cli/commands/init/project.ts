@@ -1,5 +1,6 @@
 import { cdkFor, LibraryPackage, scaffold } from "../../scaffold/scaffold";
 import { Choices, MONTHLY_DOLLARS } from "./choices";
+import { teamFiles } from "./team-project";
 
 /** Every agent has Python, so the first application needs no registry. */
 const SERVER = `"""A web server that loses no request when Marathon stops it."""
@@ -33,6 +34,10 @@ with Server(("", int(os.environ["PORT0"])), Handler) as server:
 
 /** The texts of a new project, by file name. */
 export function projectFiles(choices: Choices, library: LibraryPackage, nodeVersion: string): Record<string, string> {
+  if (choices.team !== undefined) {
+    return teamFiles(choices.team, choices, library, nodeVersion);
+  }
+
   const cdk = cdkFor(nodeVersion);
   const scripts = { cost: `${cdk} synth && ${library.name} cost` };
 

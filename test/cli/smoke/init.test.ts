@@ -89,6 +89,19 @@ test.each([
   expectRefusal([option, value], message);
 });
 
+test("writes a team's project only for a named cluster", () => {
+  const cluster = ["--name", "my-cluster", "--region", "eu-west-1"];
+  expectRefusal(["--team", "search"], "--team requires the cluster's --name and --region");
+  expectRefusal(["--team", "Search", ...cluster], "--team must");
+  expectRefusal(["--team", "search", "--trial", ...cluster], "cannot be used with option '--trial'");
+
+  expect(run("init", "--team", "search", ...cluster)).toMatchObject({
+    status: 0,
+    stdout: expect.stringContaining("team search"),
+  });
+  expect(read("main.ts")).toContain('teamName: "search"');
+});
+
 test("says how to finish if npm fails", () => {
   writeFileSync(join(folder, "full"), "");
   const { status, stdout, stderr } = run("init");
