@@ -72,10 +72,11 @@ const EXAMPLES: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   },
   init: {
     "--trial": "Start a project with a small cluster",
-    "--name prod --region us-east-2": "Start a project with a production cluster in Ohio",
+    "--team search --name prod --region us-east-2": "Start the project of a team, for the cluster prod in Ohio",
   },
   local: { up: "Boot the cluster on this computer", "run -- mesos-constructs status": "Show the health of that cluster" },
   "local up": { "": "Boot the cluster on this computer", "--packages ./debs": "Boot it with your own build of Mesos" },
+  "local join": { "../platform": "In a team's project, use the local cluster of the platform" },
   "local run": {
     "-- npm run deploy": "Deploy a change to the local cluster",
     [`-- ${PLAIN_COMMAND} logs /hello`]: "Read the log of a local application",
