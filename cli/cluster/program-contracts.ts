@@ -23,7 +23,7 @@ export interface MesosStatusInput extends MesosClientInput {
 }
 
 export interface FrameworkStatusInput extends FrameworkClientInput {
-  readonly teams?: readonly TeamManifest[];
+  readonly teams?: ReadonlyArray<Pick<TeamManifest, "name" | "routing">>;
 }
 
 export interface MarathonStatusInput extends FrameworkStatusInput {

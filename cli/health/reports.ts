@@ -1,6 +1,6 @@
 import { inflateSync } from "node:zlib";
 import { pythonProgram } from "../../lib/bundler/program";
-import type { MarathonManifest, MetronomeManifest } from "../../lib/contracts/manifests/operations";
+import type { FrameworkManifest, MarathonManifest, MetronomeManifest } from "../../lib/contracts/manifests/operations";
 import type { MastersEndpoint, MesosClientInput } from "../../lib/contracts/programs/masters-inputs";
 import { HEALTH_RECORD } from "../../lib/in-place-update/health";
 import { clientTls, HealthCheck, lacksAuthority, MesosMasterHealth } from "../../lib/machine/health-check";
@@ -224,14 +224,18 @@ export async function askMesos(
 /** Without `missing`, the instances on a lost agent count as healthy until Mesos gives that agent up. */
 export function askMarathon(
   machine: ClusterMachine,
-  { client, teams }: MarathonManifest,
+  marathon: MarathonManifest,
   questions?: Pick<MarathonStatusInput, "missing" | "listsHosts">,
 ): Promise<MarathonReport> {
-  return ask(machine, "marathon", { ...clientOn(machine, client), seconds: 0, teams, ...questions });
+  return ask(machine, "marathon", { ...frameworkInput(machine, marathon), ...questions });
 }
 
-export function askMetronome(machine: ClusterMachine, { client, teams }: MetronomeManifest): Promise<MetronomeReport> {
-  return ask(machine, "metronome", { ...clientOn(machine, client), seconds: 0, teams });
+export function askMetronome(machine: ClusterMachine, metronome: MetronomeManifest): Promise<MetronomeReport> {
+  return ask(machine, "metronome", frameworkInput(machine, metronome));
+}
+
+function frameworkInput(machine: ClusterMachine, { client, teams }: FrameworkManifest): FrameworkStatusInput {
+  return { ...clientOn(machine, client), seconds: 0, teams: teams?.map(({ name, routing }) => ({ name, routing })) };
 }
 
 export async function askForCrashes(master: ClusterMachine, checks: readonly HealthCheck[]): Promise<CrashesReport> {

@@ -9,9 +9,9 @@ import { OwnedNames } from "./team-share";
 /** Lets the alarms and the platform's commands tell a team's applications and jobs from those of the platform. */
 export function announceTeam(owned: OwnedNames, { marathon, metronome, traefik }: MesosTeamProps): void {
   const { name, domain, publicDomain, hosts, publicHosts } = owned;
-  const routing = traefik && { domain, publicDomain, ...privateOrigin(traefik._model), hosts, publicHosts };
+  const routing = traefik && { domain, publicDomain, ...privateOrigin(traefik._model) };
 
-  announceTo(marathon, { name, routing });
+  announceTo(marathon, { name, routing, hosts, publicHosts });
   if (metronome !== undefined) {
     announceTo(metronome, { name });
   }

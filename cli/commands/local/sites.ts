@@ -69,11 +69,11 @@ export function teamSitesOf(stack: Stack, all: readonly Stack[]): Site[] {
   const services = manifestsOf(stack).flatMap(({ operations }) => operations.services);
   const teams = services.flatMap((service) => (service.kind === "marathon" ? (service.teams ?? []) : []));
 
-  return teams.flatMap(({ name: team, routing }) => {
+  return teams.flatMap(({ name: team, routing, hosts = [], publicHosts = [] }) => {
     if (routing === undefined || traefik === undefined) {
       return [];
     }
-    const { domain, scheme, portSuffix, hosts, publicHosts } = routing;
+    const { domain, scheme, portSuffix } = routing;
     const privateSites = literalUrls(`${scheme}://traefik${portSuffix}`).flatMap((origin) =>
       [`${team}-*.${domain}`, ...hosts].map((host) => ({ ...nameOf(origin), host, ...serversAt(origin, traefik.pattern) })),
     );

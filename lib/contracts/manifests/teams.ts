@@ -11,10 +11,10 @@ export interface TeamManifest {
     readonly scheme: string;
     /** Such as `:8080`. Empty for the scheme's own port. */
     readonly portSuffix: string;
-    /** Each can begin with a wildcard. */
-    readonly hosts: readonly string[];
-    readonly publicHosts: readonly string[];
   };
+  /** Its further host names. Each can begin with a wildcard. */
+  readonly hosts?: readonly string[];
+  readonly publicHosts?: readonly string[];
 }
 
 /** The name of the team that owns an application or a job. Undefined for an ID of the platform. */

@@ -1,8 +1,8 @@
 """Reports the leader of Marathon, its running deployments, and the healthy instances of its applications and pods.
 
 Besides those of the client, the input can have the field `missing`: the host names of agents whose instances do not count.
-With `listsHosts`, the report also says where the healthy instances run. `teams` has the manifests of the teams, whose failures come
-last in each list that has a limit.
+With `listsHosts`, the report also says where the healthy instances run.
+`teams` has the `name` and the `routing` of each team. Their failures come last in each list that has a limit.
 """
 
 import time
