@@ -144,9 +144,9 @@ describe("a team's project", () => {
   });
 
   test("deploys to the platform's cluster with its own state, and leaves the platform's files alone", async () => {
-    const before = fs.readFileSync(join(workspace, "project/cdktf.json"), "utf8");
-    const calls = jest.fn();
-    emulator.on("request", ({ url }) => calls(url));
+    const paths = ["project/cdktf.json", "synthesis.json"].map((name) => join(workspace, name));
+    const ofPlatform = () => paths.map((path) => fs.existsSync(path) && fs.readFileSync(path, "utf8"));
+    const before = ofPlatform();
 
     expect(await inTeam(`${LOCAL} join .. && TEAM=yes ${RUN} cdktn synth`)).toMatchObject({ status: 0 });
 
@@ -154,8 +154,7 @@ describe("a team's project", () => {
     expect(stack.terraform.backend).toEqual({ local: { path: join(files, "terraform.search.tfstate") } });
     expect(stack.provider.aws).toEqual([{ region: "eu-west-1" }]);
     expect((await inTeam(`${RUN} terraform -chdir=cdktf.out/stacks/search apply`)).stdout).toMatch(/^AKIA0000123456789012 /);
-    expect(fs.readFileSync(join(workspace, "project/cdktf.json"), "utf8")).toBe(before);
-    expect(calls).not.toHaveBeenCalledWith("/_local/configure");
+    expect(ofPlatform()).toEqual(before);
   });
 
   test("can neither add machines to that cluster, nor replace or remove it", async () => {
