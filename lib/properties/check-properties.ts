@@ -13,7 +13,8 @@ import { PendingWarnings } from "./pending-warnings";
 import { howToSet } from "./property-examples";
 import { exported, INTERFACES, isInstance, Methods, noun, PRIMITIVES, PropertyTypes } from "./property-types";
 import { isReference, isScalarReference, mapItems, mapValues, typedReference, untypedValue } from "./reference-types";
-import { equivalentOf, fixForUnknown } from "./unknown-properties";
+import { equivalentOf, fixForUnknown, lostRestriction } from "./unknown-properties";
+import { checkAttribute } from "./wrong-attributes";
 
 /** The context key that makes unknown properties an error. */
 const STRICT = "mesos-constructs:strictProperties";
@@ -88,7 +89,8 @@ export function checkArgumentsOfMethod(holder: object, owner: string, name: stri
     );
 
     const { unknown } = checker;
-    const construct = [result, values[0]].find(Construct.isConstruct);
+    // An object such as a `TaskRole` belongs to the construct in its `_scope`.
+    const construct = [result, values[0], this, (this as { _scope?: unknown } | undefined)?._scope].find(Construct.isConstruct);
     if (construct !== undefined) {
       checkPackages(construct);
       report(construct, unknown);
@@ -179,6 +181,11 @@ class Checker {
         misspelled.push(meant);
         continue;
       }
+      const restriction = lostRestriction(prefix, type, name);
+      if (restriction !== undefined) {
+        this.refuse(restriction);
+        continue;
+      }
       const fix = fixForUnknown(prefix, type, name, unset, this.enclosing);
       this.unknown.push({ id: "unknown-property", what: `the property ${prefix}${name} does not exist and has no effect`, fix });
     }
@@ -229,6 +236,7 @@ class Checker {
     }
     // A whole list or map is never valid in place of text or a number.
     if (PRIMITIVES.includes(type) ? isScalarReference(value) : isReference(value)) {
+      checkAttribute(this.path, name, declaration, value);
       return typedReference(this.path, name, type, value);
     }
 

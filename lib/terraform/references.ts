@@ -1,6 +1,7 @@
 import { IConstruct } from "constructs";
-import { TerraformStack, Tokenization } from "../core/terraform";
+import { TerraformStack } from "../core/terraform";
 import { TOKEN } from "../core/tokens";
+import { valueOf } from "./template-text";
 
 /** A plain reference to an attribute or a variable. cdktf does not export its class. */
 export interface Reference {
@@ -11,7 +12,7 @@ export interface Reference {
 
 /** Returns `undefined` unless the whole text is one plain reference. */
 export function referenceOf(text: string): Reference | undefined {
-  const [value] = text.match(TOKEN)?.[0] === text ? Tokenization.reverse(text) : [];
+  const value = text.match(TOKEN)?.[0] === text ? valueOf(text) : undefined;
   const { identifier, originStack } = (value ?? {}) as Partial<Reference>;
   return typeof identifier === "string" && originStack !== undefined ? { identifier, originStack } : undefined;
 }

@@ -55,7 +55,7 @@ export function protectLazyText(text: string): string {
 }
 
 /** cdktf reports an unknown token when it resolves the text. */
-function valueOf(token: string): IResolvable | undefined {
+export function valueOf(token: string): IResolvable | undefined {
   try {
     return Tokenization.reverse(token)[0];
   } catch {
@@ -67,7 +67,7 @@ function valueOf(token: string): IResolvable | undefined {
 const replacementCache = new WeakMap<IResolvable, string>();
 
 /** cdktf does not export the base class of its references, operators, and calls. */
-function isExpression(value: IResolvable): boolean {
+export function isExpression(value: IResolvable): boolean {
   return "resolveExpressionPart" in value;
 }
 

@@ -24,7 +24,7 @@ export class NodeRole {
         fix: "grant the permissions to the hosts' own role",
       });
     }
-    return new NodeRole(aws.instanceProfile);
+    return new NodeRole(nodes, aws.instanceProfile);
   }
 
   /** Name of the role, for resources such as `IamRolePolicyAttachment`. */
@@ -33,7 +33,11 @@ export class NodeRole {
   /** ARN of the role, for the policies of buckets and keys. */
   public readonly roleArn: string;
 
-  private constructor(private readonly profile: InstanceProfile) {
+  private constructor(
+    /** @internal */
+    public readonly _scope: INodes,
+    private readonly profile: InstanceProfile,
+  ) {
     const role = profile.takeRole();
     this.roleName = role.name;
     this.roleArn = role.arn;

@@ -77,6 +77,11 @@ export class TaskConnections {
     });
   }
 
+  /** @internal */
+  public get _scope(): Construct {
+    return this.needs.scope;
+  }
+
   private check(description: string): void {
     const { needs } = this;
     if (needs.teamName !== undefined) {
