@@ -1,12 +1,15 @@
 import { Construct } from "constructs";
 import { SecurityGroup, VpcSecurityGroupEgressRule } from "../../core/aws";
+import { checkLater } from "../../core/check-later";
 import { shareWithCopies } from "../../core/copies";
 import { checkValue } from "../../settings/check-value";
 import type { IClusterNetwork } from "../cluster-network";
 import { DESCRIPTION, readableName } from "../names";
 import type { NetworkContext } from "../network-context";
+import { ConnectionRule } from "./connection-rule";
 import { Connections, type IConnectable } from "./connections";
 import { Port } from "./port";
+import { ruleQuotaWarnings } from "./rule-quota";
 
 export interface ComponentSecurityGroupProps {
   /** Network of the component's machines. Existing hosts have none, and get no group. */
@@ -70,6 +73,13 @@ export class ComponentSecurityGroup extends Construct implements IConnectable {
       securityGroupId === undefined
         ? Connections._fromCidrBlocks(this, name, networkContext.cidrBlocks)
         : Connections._fromSecurityGroup(this, name, securityGroupId);
+
+    if (securityGroupId !== undefined) {
+      checkLater(this, () => {
+        const { inbound, outbound } = ConnectionRule.countIn(this.connections);
+        return { warnings: ruleQuotaWarnings({ inbound, outbound: outbound + this.outboundRules.length }) };
+      });
+    }
   }
 
   private create(props: ComponentSecurityGroupProps, network: IClusterNetwork): string {

@@ -15,6 +15,7 @@ import { AppConnections, RuleVisitor } from "./app-connections";
 import type { Connections, Peer } from "./connections";
 import { componentEndpoint, FirewallRule, recordHostConnection, reportFirewallRule } from "./host-connections";
 import type { Port } from "./port";
+import type { RuleCounts } from "./rule-quota";
 
 export interface ConnectionRuleProps {
   readonly from: Connections;
@@ -108,6 +109,13 @@ export class ConnectionRule extends Construct {
     const endsOf = (peer: Peer) => ("cidrBlocks" in peer ? peer.cidrBlocks : [peer.securityGroupId]);
     const keys = endsOf(from._peer).flatMap((source) => endsOf(to).map((target) => edgeKey(source, target, port)));
     return keys.flatMap((key) => edges.get(key)?.node.children.filter(TerraformResource.isTerraformResource) ?? []);
+  }
+
+  /** The numbers of the rules that connections have added to a security group. */
+  public static countIn({ _scope: scope, securityGroupId }: Connections): RuleCounts {
+    const group = comparable(securityGroupId);
+    const ends = [...AppConnections.of(scope).edges.keys()].map((key) => JSON.parse(key) as string[]);
+    return { inbound: ends.filter(([, to]) => to === group).length, outbound: ends.filter(([from]) => from === group).length };
   }
 
   /** Reverts `between()` for two security groups. */
@@ -224,7 +232,7 @@ function keyOf({ from, to, port }: ConnectionRuleProps): string {
 
 /** Each end is the ID of a security group, or an IPv4 block. */
 function edgeKey(from: string, to: string, port: Port): string {
-  return comparable(JSON.stringify([from, to, port.toString()]));
+  return JSON.stringify([from, to, port.toString()].map(comparable));
 }
 
 function edgeId({ from, to, port }: ConnectionRuleProps): string {

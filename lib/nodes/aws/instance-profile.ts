@@ -7,8 +7,8 @@ import {
   IamRolePolicy,
   IamRolePolicyAttachment,
 } from "../../core/aws";
-import { checkLater } from "../../core/check-later";
-import { ConfigurationError, ErrorDetails } from "../../core/errors";
+import { checkLater, Findings } from "../../core/check-later";
+import { ConfigurationError } from "../../core/errors";
 import { lastingPath } from "../../core/lasting-path";
 import { Lazy, TerraformResource } from "../../core/terraform";
 import { SecretReference } from "../../machine/secrets/secret";
@@ -26,14 +26,8 @@ import {
   reportPermissions,
   secretsPolicy,
 } from "./permissions";
+import { likelyTooLong, MAX_POLICY_CHARACTERS, policySize } from "./policy-size";
 import { PolicyStatement, renderStatement } from "./policy-statement";
-
-/** IAM's limit for all inline policies of a role together. */
-export const MAX_POLICY_CHARACTERS = 10_240;
-
-/** Shortest possible values of references that are known after apply. */
-const SHORTEST_PARAMETER_PREFIX = "arn:aws:ssm:us-east-1:123456789012:parameter/";
-const SHORTEST_ARN = "arn:aws:secretsmanager:us-east-1:123456789012:secret:a-123456";
 
 /** The end of the path distinguishes roles. AWS allows 38 characters, and adds a suffix. */
 export function roleNamePrefix(scope: Construct): string {
@@ -99,7 +93,8 @@ export class InstanceProfile {
       // Needed even without secrets, because the managed policy lets machines and their tasks read every parameter of the account.
       this.secretsResource = this.addPolicy("secrets", () => this.secretsPolicy, this.managedRole);
     }
-    checkLater(scope, () => ({ errors: this.errors, warnings: this.managedPolicies.warnings }));
+    checkLater(scope, () => this.checkSize(role));
+    checkLater(scope, () => ({ warnings: this.managedPolicies.warnings }));
   }
 
   /**
@@ -135,27 +130,24 @@ export class InstanceProfile {
     return secretsPolicy([...this.secrets, ...this.stepSecrets], this.systemsManager !== undefined, this.parameterPrefix);
   }
 
-  private get errors(): ErrorDetails[] {
+  private checkSize(role: IamRole): Findings {
     const policies =
-      secretsPolicy([...this.secrets, ...this.stepSecrets], this.systemsManager !== undefined, SHORTEST_PARAMETER_PREFIX) +
-      permissionsPolicy(this.permissions) +
-      this.statementsPolicy;
-    // A reference that is a whole list item is an ARN.
-    const size = policies.replace(/(?<=[[,]")\$\{[^}]*\}(?=")/g, SHORTEST_ARN).replace(/\$\{[^}]*\}/g, "aws").length;
+      this.secretsPolicy + (this.permissions.length === 0 ? "" : permissionsPolicy(this.permissions)) + this.statementsPolicy;
+    const what = `the inline policies of the machines' role must have at most ${MAX_POLICY_CHARACTERS} characters`;
+    const size = policySize(role, policies, "shortest");
+    const fix = this.fixForSize;
     return size > MAX_POLICY_CHARACTERS
-      ? [
-          {
-            what: `the inline policies of the machines' role must have at most ${MAX_POLICY_CHARACTERS} characters, and they list every secret`,
-            got: size,
-            fix:
-              this.stepSecrets.length > 0
-                ? "put the secrets of secretEnv below one path, and add it to allowedSecrets of their service"
-                : this.statements.length > 0
-                  ? "move your statements into a managed policy, and attach it with addManagedPolicy()"
-                  : "use fewer secrets and ecrRepositories on these machines, or set `instanceProfileName` to use your own role",
-          },
-        ]
-      : [];
+      ? { errors: [{ what: `${what}, and they list every secret and repository`, got: size, fix }] }
+      : { warnings: [likelyTooLong(role, policies, { what, fix })] };
+  }
+
+  private get fixForSize(): string {
+    if (this.stepSecrets.length > 0) {
+      return "put the secrets of secretEnv below one path, and add it to allowedSecrets of their service";
+    }
+    return this.statements.length > 0
+      ? "move your statements into a managed policy, and attach it with addManagedPolicy()"
+      : "use fewer secrets and repositories on these machines, or set `instanceProfileName` to use your own role";
   }
 
   /**

@@ -1,13 +1,14 @@
 import { Construct } from "constructs";
 import { CREDENTIALS_VARIABLE } from "../../contracts/stack/task-identity";
 import { IamRole, IamRolePolicy, IamRolePolicyAttachment } from "../../core/aws";
-import { checkLater } from "../../core/check-later";
-import { ConfigurationError, ErrorDetails } from "../../core/errors";
+import { checkLater, Findings } from "../../core/check-later";
+import { ConfigurationError } from "../../core/errors";
 import { Lazy } from "../../core/terraform";
 import { TOKEN } from "../../core/tokens";
-import { MAX_POLICY_CHARACTERS, roleNamePrefix } from "../../nodes/aws/instance-profile";
+import { roleNamePrefix } from "../../nodes/aws/instance-profile";
 import { regionOf } from "../../nodes/aws/location";
 import { ManagedPolicies } from "../../nodes/aws/managed-policies";
+import { likelyTooLong, MAX_POLICY_CHARACTERS } from "../../nodes/aws/policy-size";
 import { PolicyStatement, renderStatement } from "../../nodes/aws/policy-statement";
 import { followDefaultsOf, MachineDefaults } from "../../nodes/defaults/machine-defaults";
 import { followNetwork } from "../../terraform/aws-provider";
@@ -75,7 +76,8 @@ export class TaskRole {
       REGION_VARIABLES.filter((name) => !needs.env.includes(name)).forEach((name) => needs.definition.setVariable(name, region));
     }
 
-    checkLater(needs.scope, () => ({ errors: [this.sizeError], warnings: this.managedPolicies.warnings }));
+    checkLater(needs.scope, () => this.checkSize(role));
+    checkLater(needs.scope, () => ({ warnings: this.managedPolicies.warnings }));
   }
 
   /**
@@ -102,20 +104,24 @@ export class TaskRole {
     this.needs.deployAfter(new IamRolePolicyAttachment(this.scope, `policy_${id}`, { role: this.roleName, policyArn }));
   }
 
+  /** @internal */
+  public get _scope(): Construct {
+    return this.needs.scope;
+  }
+
   private get policy(): string {
     return JSON.stringify({ Version: "2012-10-17", Statement: this.statements });
   }
 
-  private get sizeError(): ErrorDetails | undefined {
+  private checkSize(role: IamRole): Findings {
     const { length } = this.policy.replace(TOKEN, "");
-    if (length <= MAX_POLICY_CHARACTERS) {
-      return undefined;
-    }
-    return {
+    const details = {
       what: `the statements of taskRole must have at most ${MAX_POLICY_CHARACTERS} characters`,
-      got: length,
       fix: "move some into a managed policy, and attach it with addManagedPolicy()",
     };
+    return length > MAX_POLICY_CHARACTERS
+      ? { errors: [{ ...details, got: length }] }
+      : { warnings: [likelyTooLong(role, this.policy, details)] };
   }
 }
 
