@@ -324,7 +324,8 @@ describe("write-secrets, in front of AWS,", () => {
       ["no JSON", "hidden"],
       ["no object", '["hidden"]'],
       ["another field", '{"hidden":"hidden"}'],
-      ["a number", '{"password":1234}'],
+      ["null", '{"password":null}'],
+      ["a list", '{"password":["hidden"]}'],
     ])("rejects a secret that is %s if a field is required", async (_, value) => {
       const { db } = await aws.setUp({ secrets: { db: value } });
       inFolder((folder) => {
@@ -332,8 +333,17 @@ describe("write-secrets, in front of AWS,", () => {
         const { status, output: said } = run(folder, file(join(folder, "a"), { secret }));
         expect([status, said]).toEqual([
           1,
-          `write-secrets: ${folder}/a: ${db}: must be UTF-8 text, and a jsonField must name a string in it\n`,
+          `write-secrets: ${folder}/a: ${db}: must be UTF-8 text, and a jsonField must name one value in it\n`,
         ]);
+      });
+    });
+
+    test.each(["5432", "1.10", "false"])("writes the field %s as text", async (value) => {
+      const { db } = await aws.setUp({ secrets: { db: `{"field":${value}}` } });
+      inFolder((folder) => {
+        const secret = Secret.fromSecretsManager(db, { jsonField: "field" })._reference;
+        expect(run(folder, file(join(folder, "a"), { secret, escape: "json" })).status).toBe(0);
+        expect(readFileSync(join(folder, "a"), "utf8")).toBe(value);
       });
     });
 
@@ -344,7 +354,7 @@ describe("write-secrets, in front of AWS,", () => {
         const { status, output: said } = run(folder, file(join(folder, "a"), { secret, escape: "json" }));
         expect([status, said]).toEqual([
           1,
-          `write-secrets: ${folder}/a: ${raw}: must be UTF-8 text, and a jsonField must name a string in it\n`,
+          `write-secrets: ${folder}/a: ${raw}: must be UTF-8 text, and a jsonField must name one value in it\n`,
         ]);
       });
     });

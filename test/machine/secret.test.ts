@@ -38,6 +38,16 @@ describe("Secret refers", () => {
     });
   });
 
+  test.each([
+    [":password::", "password"],
+    [":password:AWSCURRENT:", "password"],
+    [":::", undefined],
+  ])("to the field that ECS selects with %s", (ending, jsonField) => {
+    for (const secretArn of [ARN, TOKEN]) {
+      expect(Secret.fromSecretsManager(secretArn + ending)._reference).toEqual({ kind: "secretsManager", secretArn, jsonField });
+    }
+  });
+
   test("to unchanged plain text", () => {
     expect(Secret.unsafePlainText(" a\n")._reference).toEqual({ kind: "plainText", text: " a\n" });
   });
@@ -75,11 +85,22 @@ describe("Secret rejects", () => {
   test.each([
     "mesos/db",
     "arn:aws:secretsmanager:eu-west-1:123456789012:secret:mesos/db",
-    `${ARN}:password::`,
+    `${ARN}:password`,
+    `${ARN}:password:AWSPREVIOUS:`,
+    `${TOKEN}:password:AWSPREVIOUS:`,
+    `${TOKEN}:password::1234`,
+    `${TOKEN}:password:`,
+    `mesos/${TOKEN}`,
+    `arn:aws:ssm:${TOKEN}:123456789012:parameter/db`,
+    `arn:aws:secretsmanager:${TOKEN}:123456789012:secret:db-AbCdEf:password`,
     "arn:aws:secretsmanager:eu-west-1:1234:secret:db-AbCdEf",
     "arn:aws:ssm:eu-west-1:123456789012:parameter/db-AbCdEf",
   ])("the secret ARN %j", (arn) => {
     expect(() => Secret.fromSecretsManager(arn)).toThrow(/^\[Secret\] secretArn must be the complete ARN of a secret.*jsonField/);
+  });
+
+  test("two fields", () => {
+    expect(() => Secret.fromSecretsManager(`${ARN}:a::`, { jsonField: "b" })).toThrow("jsonField must not be set");
   });
 
   test.each(["", TOKEN])("the jsonField %j", (jsonField) => {

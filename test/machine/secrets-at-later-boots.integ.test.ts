@@ -88,7 +88,7 @@ describe("write-secrets at a later boot, in front of AWS,", () => {
     test("writes no secret if one changed value is invalid", async () => {
       expect(await secondBoot(() => aws.setUp({ ...ROTATED, secrets: { b: '{"other":"new b"}' } }))).toEqual({
         status: 1,
-        said: "write-secrets: /b: B: must be UTF-8 text, and a jsonField must name a string in it\n",
+        said: "write-secrets: /b: B: must be UTF-8 text, and a jsonField must name one value in it\n",
         tries: 0,
         contents: ["old a", "old b"],
       });

@@ -127,8 +127,11 @@ describe.each(Object.entries(kinds))("the machines of a %s", (_, make) => {
     component(make(stack), "a", Secret.fromParameter(name), Secret.fromParameter(`/a/${name}`), Secret.fromParameter(name));
     const policy = String(Synthesized.of(stack).resource("aws_iam_role_policy", "Nodes/secrets").policy);
     const prefix = ":parameter/";
-    expect(new Set(policy.match(/:parameter\/[^}*]+\}/g))).toEqual(
-      new Set([`${prefix}\${trimprefix(aws_ssm_parameter.a.name, "/")}`, `${prefix}a/\${aws_ssm_parameter.a.name}`]),
+    expect(new Set(policy.match(/:parameter\/[^*}$]*\$[^}]+\}/g))).toEqual(
+      new Set([
+        `${prefix}\${replace(aws_ssm_parameter.a.name, "/^(arn:[^/]*:parameter)?[/]?/", "")}`,
+        `${prefix}a/\${aws_ssm_parameter.a.name}`,
+      ]),
     );
   });
 

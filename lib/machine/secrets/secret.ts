@@ -1,4 +1,5 @@
 import { ConfigurationError } from "../../core/errors";
+import { TOKEN } from "../../core/tokens";
 import { HIDDEN_BY_SANDBOX } from "../services/sandbox";
 import { isUnresolved } from "../unresolved";
 
@@ -29,7 +30,7 @@ export interface SecretParameterProps {
 /** Options of a secret in Secrets Manager. */
 export interface SecretsManagerSecretProps extends SecretParameterProps {
   /**
-   * The field to use, if the secret is a JSON object.
+   * The field to use, if the secret is a JSON object. A number or a boolean becomes text, such as `5432`.
    *
    * @default - the complete text of the secret
    */
@@ -61,7 +62,8 @@ export class Secret {
   /**
    * A Systems Manager parameter in the region of the machines, usually a SecureString.
    *
-   * @param name name of the parameter, such as `/mesos/marathon/secret`: letters, digits, `.`, `_`, and `-`, with `/` before every level
+   * @param name name of the parameter, such as `/mesos/marathon/secret`: letters, digits, `.`, `_`, and `-`, with `/` before every level. A
+   * reference can also be the ARN of a parameter in the machines' account and region
    * @param props encryption of the parameter
    */
   public static fromParameter(name: string, props: SecretParameterProps = {}): Secret {
@@ -87,15 +89,24 @@ export class Secret {
   /**
    * A secret in Secrets Manager.
    *
-   * @param secretArn its complete ARN, with the six characters at the end. The ARN also determines the region
+   * @param secretArn its complete ARN, with the six characters at the end. The ARN also determines the region. As in ECS, an ending such as
+   * `:password::` selects a field
    * @param props the field to use, and the encryption of the secret
    */
   public static fromSecretsManager(secretArn: string, props: SecretsManagerSecretProps = {}): Secret {
-    const { jsonField } = props;
-    if (!isUnresolved(secretArn) && !SECRET_ARN.test(secretArn)) {
+    const [, arn = secretArn, field] = FIELD_OF_ECS.exec(secretArn) ?? [];
+    if (field && props.jsonField !== undefined) {
       throw new ConfigurationError("Secret", {
-        what: "secretArn must be the complete ARN of a secret",
-        got: secretArn,
+        what: "jsonField must not be set if secretArn selects a field",
+        got: props.jsonField,
+        fix: `remove it, or remove :${field}:: from the ARN`,
+      });
+    }
+    const jsonField = field || props.jsonField;
+    if (isUnresolved(arn) ? NO_SECRET_ARN.test(arn.replace(TOKEN, "*")) : !SECRET_ARN.test(arn)) {
+      throw new ConfigurationError("Secret", {
+        what: "secretArn must be the complete ARN of a secret, without a version",
+        got: secretArn.replace(TOKEN, "..."),
         fix: "use arn:aws:secretsmanager:<region>:<account>:secret:<name>-<6 characters>, and jsonField for one of its fields",
       });
     }
@@ -108,7 +119,7 @@ export class Secret {
     }
     return new Secret({
       kind: "secretsManager",
-      secretArn,
+      secretArn: arn,
       ...(jsonField === undefined ? {} : { jsonField }),
       ...encryption(props),
     });
@@ -180,6 +191,10 @@ const MAX_PARAMETER_NAME_LENGTH = 1011;
 const PARAMETER_NAME = /^([\w.-]+|(\/[\w.-]+){1,15})$/;
 /** Only secrets that a service of AWS manages have a `!`, such as `rds!db-...`. */
 const SECRET_ARN = /^arn:aws[a-z-]*:secretsmanager:[a-z0-9-]+:\d{12}:secret:[\w/+=.@!-]+-[A-Za-z0-9]{6}$/;
+/** ECS appends a field, a stage, and the ID of a version. Machines always read the current version. */
+const FIELD_OF_ECS = /^(.+):([^:]*):(?:AWSCURRENT)?:$/;
+/** What no reference, written as `*`, can turn into a secret's ARN: a name, a different service, or a version. */
+const NO_SECRET_ARN = /^(?!arn:)[^*]|^arn:[^:]*:ssm:|:secret(:.*:|$)|::|:$|:AWS(CURRENT|PREVIOUS|PENDING)\b/;
 export const KMS_KEY_ARN = /^arn:aws[a-z-]*:kms:[a-z0-9-]+:\d{12}:key\/[\w-]+$/;
 
 function encryption({ kmsKeyArn }: SecretParameterProps): SecretParameterProps {

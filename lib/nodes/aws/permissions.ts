@@ -128,15 +128,22 @@ function accessTo(secret: SecretReference, parameterPrefix: string): SecretAcces
     case "plainText":
       return [];
     case "parameter":
-      return [{ service: "ssm", resource: parameterPrefix + withoutSlash(secret.name), kmsKeyArn: secret.kmsKeyArn }];
+      return [{ service: "ssm", resource: parameterPrefix + endOfArn(secret.name), kmsKeyArn: secret.kmsKeyArn }];
     case "secretsManager":
-      return [{ service: "secretsmanager", resource: secret.secretArn, kmsKeyArn: secret.kmsKeyArn }];
+      return [{ service: "secretsmanager", resource: withSuffix(secret.secretArn), kmsKeyArn: secret.kmsKeyArn }];
   }
 }
 
-/** ARNs have one slash before the name, even if the name starts with one. */
-function withoutSlash(name: string): string {
-  return name.search(TOKEN) === 0 ? Fn.trimprefix(name, "/") : name.replace(/^\//, "");
+/** The end of a parameter's ARN, which has one slash before the name, even if the name starts with one. A reference can be the whole ARN. */
+function endOfArn(name: string): string {
+  const isOpen = name.search(TOKEN) === 0 || name.startsWith("arn:");
+  return isOpen ? Fn.replace(name, "/^(arn:[^/]*:parameter)?[/]?/", "") : name.replace(/^\//, "");
+}
+
+/** Secrets Manager finds a secret by an ARN without its six random characters, but IAM compares the complete ARN. */
+function withSuffix(arn: string): string {
+  const end = arn.split(TOKEN).at(-1) ?? "";
+  return /(^[A-Za-z0-9]{0,6}|-[A-Za-z0-9]{6}|\*)$/.test(end) ? arn : `${arn}-??????`;
 }
 
 function sorted(items: readonly string[]): string[] {

@@ -7,6 +7,7 @@ import { Json, JsonObject } from "../definitions/definition-catalogue";
 import { checkKeptValues, keepsValues } from "../definitions/kept-values";
 import { FrameworkApi } from "../framework-api";
 import { FrameworkSecrets } from "./framework-secrets";
+import { StoredValues } from "./stored-values";
 
 /** The secrets of a deployment. */
 export interface DeployedSecrets {
@@ -28,6 +29,7 @@ export function deployWithSecrets(api: FrameworkApi, { service, secrets, program
     const deployed = api.deploy(scope, id, { ...deployment, values, program });
     const references = secrets.map(({ _reference }) => _reference);
     FrameworkSecrets.of(service).add(scope, deployed.step, references);
+    StoredValues.of(scope).addReader(deployed.step, references);
     return deployed;
   };
 }

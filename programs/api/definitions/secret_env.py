@@ -21,7 +21,7 @@ from programs.shared.aws_errors import AwsError
 from programs.shared.host_file import HostFileError, read_host_file
 from programs.shared.http_client import Unreachable
 from programs.shared.reminders import pause
-from programs.shared.secret_store import fetch_secret
+from programs.shared.secret_store import fetch_secret, json_field
 
 SECRET_SOURCES = {"fromParameter", "fromSecretsManager", "fromFile", "unsafePlainText"}
 PROXY_FILE = "/etc/mesos-constructs/proxy.env"
@@ -105,10 +105,10 @@ def decode_secret(data, field):
     """Returns None unless a variable can hold the value."""
     try:
         text = data.decode("utf-8")
-        value = json.loads(text)[field] if field else text
+        value = json_field(text, field) if field else text
     except (ValueError, LookupError, TypeError):
         return None
-    return value if is_text(value) and "\0" not in value else None
+    return None if "\0" in value else value
 
 
 def report_crash(path, kind, _, trace):
@@ -168,7 +168,7 @@ class SecretStep(Step):
         field = reference.get("jsonField")
         value = decode_secret(data, field)
         if value is None:
-            form = "a JSON object with text in the field " + field if field else "UTF-8 text"
+            form = "a JSON object with one value in the field " + field if field else "UTF-8 text"
             self.fail("%s for secretEnv.%s must be %s, without null characters; change the secret" % (name, variable, form))
         return value
 

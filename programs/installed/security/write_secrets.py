@@ -14,7 +14,7 @@ from typing import Any, Dict
 from programs.installed.security.secret_formats import escape_secret
 from programs.shared.aws_errors import AwsError
 from programs.shared.secret_file import replace_secret_file
-from programs.shared.secret_store import fetch_secret
+from programs.shared.secret_store import fetch_secret, json_field
 
 
 class FetchError(Exception):
@@ -46,10 +46,9 @@ def content_of(piece, fetched, attempts):
     try:
         text = data.decode("utf-8")
         if "field" in piece:
-            # The addition fails for everything but a string.
-            text = json.loads(text)[piece["field"]] + ""
+            text = json_field(text, piece["field"])
     except Exception:
-        raise ValueError("%s: must be UTF-8 text, and a jsonField must name a string in it" % name)
+        raise ValueError("%s: must be UTF-8 text, and a jsonField must name one value in it" % name)
     return escape_secret(name or "plain text", text, piece.get("escape", "")).encode("utf-8")
 
 

@@ -108,7 +108,8 @@ def needed_permissions(request):
     body = json.loads(request.get_data())
     action = request.headers["X-Amz-Target"].split(".")[1]
     if service == "ssm":
-        secret, resource = body["Name"], f"arn:aws:ssm:{region}:{ACCOUNT}:parameter/{body['Name'].lstrip('/')}"
+        secret = body["Name"]
+        resource = secret if secret.startswith("arn:") else f"arn:aws:ssm:{region}:{ACCOUNT}:parameter/{secret.lstrip('/')}"
     else:
         secret = resource = body["SecretId"]
     key = state.get("kmsKeys", {}).get(secret)

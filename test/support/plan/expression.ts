@@ -12,7 +12,10 @@ type Expression =
 type Value = string | readonly string[];
 
 const FUNCTIONS: Readonly<Record<string, (...args: Value[]) => Value>> = {
-  replace: (text, search, replacement) => String(text).replaceAll(String(search), String(replacement)),
+  replace: (text, search, replacement) => {
+    const pattern = /^\/(.+)\/$/.exec(String(search))?.[1];
+    return String(text).replaceAll(pattern === undefined ? String(search) : new RegExp(pattern, "g"), String(replacement));
+  },
   trimprefix: (text, prefix) => (String(text).startsWith(String(prefix)) ? String(text).slice(prefix.length) : text),
   split: (separator, text) => String(text).split(String(separator)),
   sensitive: (value) => value,

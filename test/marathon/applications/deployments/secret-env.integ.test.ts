@@ -104,6 +104,17 @@ describe.each(PYTHONS)("with %s", (python) => {
     expect(marathon.requests).toEqual([]);
   });
 
+  test("passes the numbers and booleans of a secret as text, and reads a parameter by its ARN", async () => {
+    const secrets = { db: '{"port": 5432, "version": 16.10, "ssl": true}' };
+    const { db } = await aws.setUp({ secrets, parameters: { "/apps/password": VALUE } });
+    // Only a reference can be an ARN.
+    const texts = { "/reference": "arn:aws:ssm:eu-west-1:123456789012:parameter/apps/password" };
+    const [A, B, C] = ["port", "version", "ssl"].map((field) => Secret.fromSecretsManager(`${db}:${field}::`));
+    const { stack } = application({ ...WEB, secretEnv: { A, B, C, D: Secret.fromParameter("/reference") } });
+    expect((await run(stack, { python, texts })).output).not.toContain("cannot read");
+    expect(deployed()).toEqual({ A: "5432", B: "16.10", C: "true", D: VALUE });
+  });
+
   test("names the fix for a machine without a role", async () => {
     await aws.setUp({ withoutRole: true });
     expect((await run(application(WITH_SECRET).stack, { python })).output).toContain("the instance metadata has no role");
@@ -146,15 +157,15 @@ test("allowedSecrets lets the role read its paths with its keys, and no other pa
 });
 
 test("reads fields of Secrets Manager with one request, and rejects values that no variable can hold", async () => {
-  const secrets = { db: JSON.stringify({ user: "shop", password: VALUE, port: 5432, zero: "a\0" }) };
+  const secrets = { db: JSON.stringify({ user: "shop", password: VALUE, none: null, hosts: ["a"], zero: "a\0" }) };
   const { db } = await aws.setUp({ secrets });
   const field = (jsonField: string) => Secret.fromSecretsManager(db, { jsonField });
   await run(application({ ...WEB, secretEnv: { A: field("user"), B: field("password"), C: Secret.unsafePlainText("c") } }).stack);
   expect(deployed()).toEqual({ A: "shop", B: VALUE, C: "c" });
   expect(await aws.secretRequests()).toHaveLength(1);
-  for (const name of ["absent", "port", "zero"]) {
+  for (const name of ["absent", "none", "hosts", "zero"]) {
     const { output } = await run(application({ ...WEB, secretEnv: { A: field(name) } }).stack);
-    expect(output).toContain(`for secretEnv.A must be a JSON object with text in the field ${name}`);
+    expect(output).toContain(`for secretEnv.A must be a JSON object with one value in the field ${name}`);
   }
 });
 
