@@ -24,7 +24,7 @@ test("gives a later pool the same machines as ecrRepositories does", () => {
     const { stack, addPool, addApplication, addJob } = needsCluster();
     addApplication("Shop", from(`${REGISTRY}/team/shop:1`));
     addPool("Agents", { ecrRepositories });
-    addJob("Report", { docker: { image: `${REGISTRY}/team/report@sha256:0a` } });
+    addJob("Report", { docker: { image: `${REGISTRY}/team/report@sha256:${"0a".repeat(32)}` } });
     expect(warningsWithId(stack, "no-ecr-access")).toEqual([]);
     return contentOf(stack);
   });

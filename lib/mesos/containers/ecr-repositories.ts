@@ -10,7 +10,8 @@ export interface EcrRepository {
 }
 
 /** Account, region, and the rest of an image name or a repository URL. */
-const ECR = /^(\d{12}|\$\{[^}]*\})\.dkr\.ecr(?:-fips)?\.([a-z0-9-]+|\$\{[^}]*\})\.amazonaws\.com(?:\.cn)?(?=\/|$)/;
+const ECR =
+  /^(\d{12}|\$\{[^}]*\})\.dkr\.ecr(?:-fips)?\.([a-z0-9-]+|\$\{[^}]*\})\.(?:amazonaws\.com(?:\.cn)?|\$\{[^}]*\})(?=\/|$)/;
 
 /** Splits a URL that is not one Terraform reference. A registry alone stands for all of its repositories. */
 export function parseRepository(url: string): EcrRepository | undefined {

@@ -1,9 +1,10 @@
 import { posix } from "node:path";
 import { checkLater } from "../../core/check-later";
 import { WarningDetails } from "../../core/warning-ids";
-import { ecrRepositoryOf } from "../../mesos/agents/images/image-repository";
+import { ecrRepositoryOf, namesRepositoryDirectly } from "../../mesos/agents/images/image-repository";
 import { Obstacle } from "../../mesos/agents/images/pool-images";
 import { IMesosAgentPool } from "../../mesos/cluster";
+import { warnAboutLogins } from "./registry-logins";
 import { TaskNeeds } from "./task-needs";
 
 /** The usual names of the files with which a task brings its own credentials for Docker, such as `docker.tar.gz`. */
@@ -26,9 +27,12 @@ export function allowPulls(needs: TaskNeeds): void {
 
   for (const image of new Set(imageNames)) {
     const repository = ecrRepositoryOf(image);
-    if (repository !== undefined) {
+    if (repository === undefined) {
+      warnAboutLogins(needs, image);
+    } else {
+      const trustsList = !namesRepositoryDirectly(image, repository);
       needs.forEachPool((_, pool) => {
-        const obstacle = pool._facts?.images.allow(scope, repository) ?? (() => IMPORTED);
+        const obstacle = pool._facts?.images.allow(scope, repository, trustsList) ?? (() => IMPORTED);
         checkLater(scope, () => ({ warnings: [missingAccess(subject, pool, obstacle())] }));
       });
     }

@@ -1,63 +1,52 @@
-import { IConstruct } from "constructs";
-import { TerraformElement, TerraformProvider, TerraformStack } from "../../../core/terraform";
+import { TerraformElement, TerraformStack } from "../../../core/terraform";
+import { TOKEN } from "../../../core/tokens";
+import { AwsElement, providerName } from "../../../terraform/aws-provider";
+import { argumentOf, elementOf, withoutConcatenations } from "../../../terraform/reference-sources";
 import { referenceOf } from "../../../terraform/references";
 import { parseRepository } from "../../containers/ecr-repositories";
 
-const REPOSITORY_URL = /^(data\.)?aws_ecr_repository\.([\w-]+)\.repository_url$/;
-
-/** The inputs of an `EcrRepository` or a `DataAwsEcrRepository`. */
-interface RepositoryElement extends TerraformElement {
-  readonly terraformResourceType?: string;
-  readonly provider?: TerraformProvider;
-  readonly nameInput?: string;
-  readonly regionInput?: string;
-  readonly registryIdInput?: string;
-}
+const REPOSITORY_URL = /^(data\.)?aws_ecr_repository\.[\w-]+\.repository_url$/;
+const IMAGE_URI = /^data\.aws_ecr_image\.[\w-]+\.image_uri$/;
 
 /** What the app says about a repository whose URL is known only after apply. */
 export interface DeclaredRepository {
   /** Undefined unless it is literal. */
   readonly name?: string;
-  /** Set if it is in the account and the region of this stack's default provider. */
-  readonly homeStack?: TerraformStack;
+  /** Set if it is in the account and the region of one of its stack's providers. */
+  readonly home?: { readonly stack: TerraformStack; readonly provider: string };
 }
 
-/** The image without its tag and its digest, if it is recognizably in ECR. */
+/** The image without its tag and its digest, if it is recognizably in ECR. The `imageUri` of a `DataAwsEcrImage` stands for its repository. */
 export function ecrRepositoryOf(image: string): string | undefined {
-  const url = image.replace(/[:@].*/s, "");
+  const url = withoutConcatenations(image).replace(/[:@].*/s, "");
   const name = parseRepository(url)?.name;
-  return REPOSITORY_URL.test(referenceOf(url)?.identifier ?? "") || name?.includes("*") === false ? url : undefined;
+  return REPOSITORY_URL.test(identifierOf(url)) || isImageUri(url) || name?.includes("*") === false ? url : undefined;
 }
 
-/** Finds the resource or the data source behind a reference to its `repositoryUrl`. */
+export function isImageUri(url: string): boolean {
+  return IMAGE_URI.test(identifierOf(url));
+}
+
+/** Whether an image starts with `repositoryUrl`, or with a registry in a literal domain. */
+export function namesRepositoryDirectly(image: string, url: string): boolean {
+  const domain = parseRepository(url)?.registry.split(TOKEN).at(-1);
+  return image.startsWith(url) && !isImageUri(url) && domain !== "";
+}
+
+/** Reads the resource or the data source behind a reference. Aspects can change the result until synthesis. */
 export function declaredRepository(url: string): DeclaredRepository {
-  const { identifier = "", originStack } = referenceOf(url) ?? {};
-  const id = REPOSITORY_URL.exec(identifier)?.[2];
-  const found = id === undefined || originStack === undefined ? undefined : findRepository(originStack, id);
-  if (found?.nameInput === undefined) {
-    return {};
-  }
-
-  const isAtHome = (found.provider?.alias ?? found.regionInput ?? found.registryIdInput) === undefined;
-  const isLiteral = !found.nameInput.includes("${");
-  return { name: isLiteral ? found.nameInput : undefined, homeStack: isAtHome ? originStack : undefined };
+  const element = REPOSITORY_URL.test(identifierOf(url)) || isImageUri(url) ? elementOf(url) : undefined;
+  const name = element && argumentOf(element, isImageUri(url) ? "repository_name" : "name");
+  return element === undefined || name === undefined
+    ? {}
+    : { name: name.includes("${") ? undefined : name, home: homeOf(element) };
 }
 
-/** A cache of the repositories that searches have passed, by their IDs in Terraform. */
-const repositoryCache = new WeakMap<TerraformStack, Map<string, RepositoryElement>>();
+function homeOf(element: TerraformElement): DeclaredRepository["home"] {
+  const isElsewhere = (argumentOf(element, "region") ?? argumentOf(element, "registry_id")) !== undefined;
+  return isElsewhere ? undefined : { stack: element.cdktfStack, provider: providerName(element as AwsElement) };
+}
 
-/** Begins with the newest constructs, so that a repository for each application does not cost a walk through the whole stack. */
-function findRepository(stack: TerraformStack, id: string): RepositoryElement | undefined {
-  const seen = repositoryCache.get(stack) ?? new Map<string, RepositoryElement>();
-  repositoryCache.set(stack, seen);
-
-  const pending: IConstruct[] = [stack];
-  while (!seen.has(id) && pending.length > 0) {
-    const element = pending.pop() as RepositoryElement;
-    if (element.terraformResourceType === "aws_ecr_repository") {
-      seen.set(element.friendlyUniqueId, element);
-    }
-    pending.push(...element.node.children);
-  }
-  return seen.get(id);
+function identifierOf(url: string): string {
+  return referenceOf(url)?.identifier ?? "";
 }

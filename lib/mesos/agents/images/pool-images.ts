@@ -1,17 +1,19 @@
 import { Construct } from "constructs";
 import { DataAwsCallerIdentity, DataAwsPartition } from "../../../core/aws";
-import { Fn, TerraformStack } from "../../../core/terraform";
+import { Fn, TerraformStack, Token } from "../../../core/terraform";
 import { hasToken } from "../../../core/tokens";
 import { MachineFragment } from "../../../machine/machine-fragment";
 import { regionOf } from "../../../nodes/aws/location";
 import { INodes } from "../../../nodes/nodes";
-import { networkOf } from "../../../terraform/aws-provider";
+import { networkOf, providerName } from "../../../terraform/aws-provider";
 import { canShare, comparable } from "../../../terraform/references";
+import { lazyValue } from "../../../terraform/template";
+import { DockerRegistryCredentials } from "../../containers/docker-registries";
 import { EcrRepository, matchesPattern, parseRepository } from "../../containers/ecr-repositories";
 import type { MesosAgentPoolProps } from "../mesos-agent-pool-props";
 import type { PoolSettings } from "../pool-settings";
 import { LOG_IN, PULL, repositoryArn, splitInTerraform } from "./ecr-access";
-import { DeclaredRepository, declaredRepository } from "./image-repository";
+import { declaredRepository, isImageUri } from "./image-repository";
 
 /** Why the library does not let a pool pull from a repository. */
 export interface Obstacle {
@@ -32,8 +34,10 @@ export class PoolImages {
   private readonly registries = new Map<string, string>();
   /** The role's policy reads this same list during synthesis. */
   private readonly arns: string[] = [];
-  private listed?: ReadonlyArray<Partial<EcrRepository>>;
-  private home?: Omit<EcrRepository, "name">;
+  private home?: HomeRegistry;
+  /** The URLs for which the machines log in to `home`. */
+  private readonly atHome = new Set<string>();
+  private watchesLogins = false;
   /** Why the agents may already log in to registries in a way that the library's login would turn off. */
   private ownLogin?: string;
 
@@ -46,30 +50,54 @@ export class PoolImages {
     settings.model.offer.repositories?.forEach((url) => this.handled.add(comparable(url)));
   }
 
-  /** Allows pulls from a repository. Returns a function for synthesis, because later constructs can bring their own login. */
-  public allow(workload: Construct, url: string): () => Obstacle | undefined {
+  public get logins(): readonly DockerRegistryCredentials[] {
+    return this.props.dockerRegistries ?? [];
+  }
+
+  /** Whether the user has listed a repository or a login. */
+  public get listsSources(): boolean {
+    return this.logins.length > 0 || (this.props.ecrRepositories ?? []).length > 0;
+  }
+
+  /** Whether the agents can have logins that the library does not know. Call this only during synthesis. */
+  public mayHaveOwnLogin(): boolean {
+    const { flags, environment } = this.props;
+    if (!this.nodes._machines.isInAws || (flags?.dockerConfig ?? environment?.DOCKER_CONFIG) !== undefined) {
+      return true;
+    }
+    this.watchForOwnLogin();
+    return this.ownLogin !== undefined;
+  }
+
+  /**
+   * Allows pulls from a repository. Returns a function for synthesis, because later constructs can bring their own login.
+   *
+   * @param trustsList whether an item of `ecrRepositories` suffices if it can match. Deployed pools list the images that version 0.5.0 did not
+   * recognize, and a second login would restart their agents
+   */
+  public allow(workload: Construct, url: string, trustsList = false): () => Obstacle | undefined {
     const key = comparable(url);
     // With flags.dockerConfig, the user has all credentials.
     if (this.handled.has(key) || this.settings.model.offer.repositories === undefined) {
-      return () => this.loginObstacle;
+      return () => this.lateObstacle(url);
     }
 
-    const declared = declaredRepository(url);
-    const listing = this.listingOf(parseRepository(url) ?? declared);
+    const listing = this.listingOf(url);
     if (listing === "listed") {
       this.handled.add(key);
       return () => undefined;
     }
-    const obstacle = this.obstacleFor(workload, url);
+    const unlisted = { reason: "its ecrRepositories lack the final name of the repository", fix: this.listIt };
+    const obstacle = this.obstacleFor(workload, url) ?? (trustsList && listing === "unknown" ? unlisted : undefined);
     if (obstacle !== undefined) {
-      return () => (listing === "missing" ? obstacle : undefined);
+      return () => (this.listingOf(url) === "missing" ? obstacle : undefined);
     }
 
     this.handled.add(key);
-    const repository = this.resolve(url, declared);
+    const repository = this.resolve(url);
     this.grant(repository);
     this.logInTo(repository.registry);
-    return () => this.loginObstacle;
+    return () => this.lateObstacle(url);
   }
 
   /** Leaves Docker's configuration to the user, unless the pool's properties have replaced it anyway. */
@@ -83,6 +111,18 @@ export class PoolImages {
     }
   }
 
+  /** The login is a part of the machines, so it cannot follow a repository that an aspect moves. */
+  private lateObstacle(url: string): Obstacle | undefined {
+    const home = this.atHome.has(comparable(url)) ? this.home : undefined;
+    if (home !== undefined && declaredRepository(url).home?.provider !== providerName(home.identity)) {
+      return {
+        reason: "the repository gets a different region or provider after its first use",
+        fix: "set it in the constructor",
+      };
+    }
+    return this.loginObstacle;
+  }
+
   private get loginObstacle(): Obstacle | undefined {
     const fix = `${this.listIt}, which turns off other logins of Docker, or acknowledge this warning if pulls work`;
     return this.ownLogin === undefined || this.registries.size === 0 ? undefined : { reason: this.ownLogin, fix };
@@ -93,13 +133,15 @@ export class PoolImages {
   }
 
   /** Whether the pool's own properties cover a repository. With a reference on either side, that can be unknown. */
-  private listingOf({ registry, name }: Partial<EcrRepository>): "listed" | "unknown" | "missing" {
-    this.listed ??= (this.settings.model.offer.repositories ?? []).map((url) => parseRepository(url) ?? declaredRepository(url));
+  private listingOf(url: string): "listed" | "unknown" | "missing" {
+    const partsOf = (each: string): Partial<EcrRepository> => parseRepository(each) ?? declaredRepository(each);
+    const { registry, name } = partsOf(url);
+    const listed = (this.settings.model.offer.repositories ?? []).map(partsOf);
     const canMatch = (pattern?: string, value?: string) =>
       pattern === undefined || value === undefined || matchesPattern(pattern, value);
     const isLiteral = (text?: string) => text !== undefined && !hasToken(text);
 
-    const matching = this.listed.filter((each) => canMatch(each.registry, registry) && canMatch(each.name, name));
+    const matching = listed.filter((each) => canMatch(each.registry, registry) && canMatch(each.name, name));
     if (matching.length === 0) {
       return "missing";
     }
@@ -133,19 +175,22 @@ export class PoolImages {
   }
 
   /** Repositories beside the pool share one expression for their registry, so a further one changes no machine. */
-  private resolve(url: string, { name, homeStack }: DeclaredRepository): EcrRepository {
+  private resolve(url: string): EcrRepository {
     const parsed = parseRepository(url);
     if (parsed !== undefined) {
       // A reference in the name can include the tag.
       return hasToken(parsed.name) ? { ...parsed, name: Fn.regex("^[^:@*]+", parsed.name) as string } : parsed;
     }
 
-    const split = splitInTerraform(url);
-    if (homeStack !== TerraformStack.of(this.pool) || networkOf(this.nodes)?.provider?.alias !== undefined) {
+    const split = splitInTerraform(isImageUri(url) ? (Fn.regex("^[^:@]+", url) as string) : url);
+    const { stack, provider } = declaredRepository(url).home ?? {};
+    if (stack !== TerraformStack.of(this.pool) || provider !== "aws" || networkOf(this.nodes)?.provider?.alias !== undefined) {
       return split;
     }
     this.home ??= homeRegistry(new Construct(this.pool, "Registry"));
-    return { ...this.home, name: name ?? split.name };
+    this.atHome.add(comparable(url));
+    // An aspect can rename the repository.
+    return { ...this.home, name: Token.asString(lazyValue(() => declaredRepository(url).name ?? split.name)) };
   }
 
   private grant(repository: EcrRepository): void {
@@ -162,9 +207,7 @@ export class PoolImages {
     if (this.registries.has(key) || given.map(comparable).includes(key)) {
       return;
     }
-    if (this.registries.size === 0) {
-      this.watchForOwnLogin();
-    }
+    this.watchForOwnLogin();
 
     this.registries.set(key, registry);
     if (this.ownLogin === undefined) {
@@ -175,6 +218,11 @@ export class PoolImages {
   }
 
   private watchForOwnLogin(): void {
+    if (this.watchesLogins) {
+      return;
+    }
+    this.watchesLogins = true;
+
     const { hasUserImage, builders } = this.nodes._machines;
     if (hasUserImage || this.props.flags?.docker !== undefined) {
       this.keepOwnLogin(`its ${hasUserImage ? "machine image" : "flags.docker"} can have its own login`);
@@ -190,9 +238,14 @@ export class PoolImages {
   }
 }
 
-function homeRegistry(scope: Construct): Omit<EcrRepository, "name"> {
-  const { accountId: account } = new DataAwsCallerIdentity(scope, "account");
+interface HomeRegistry extends Omit<EcrRepository, "name"> {
+  readonly identity: DataAwsCallerIdentity;
+}
+
+function homeRegistry(scope: Construct): HomeRegistry {
+  const identity = new DataAwsCallerIdentity(scope, "account");
+  const account = identity.accountId;
   const { dnsSuffix } = new DataAwsPartition(scope, "partition");
   const region = regionOf(scope);
-  return { account, region, registry: `${account}.dkr.ecr.${region}.${dnsSuffix}` };
+  return { identity, account, region, registry: `${account}.dkr.ecr.${region}.${dnsSuffix}` };
 }
