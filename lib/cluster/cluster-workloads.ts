@@ -9,6 +9,7 @@ import { applicationProps, ClusterApplicationOptions } from "./cluster-applicati
 import { IMesosCluster } from "./cluster-interface";
 import { ClusterJobOptions, jobProps } from "./cluster-job";
 import type { MesosCluster } from "./mesos-cluster";
+import { warnAboutMissingPort } from "./missing-port";
 import { nameIn } from "./names";
 
 /** The result of `MesosCluster.inStack()`. */
@@ -54,6 +55,7 @@ export function createApplication(
   const props = applicationProps(path, nameIn(scope, id), options);
   const application = new MarathonApplication(scope, id, { ...props, marathon: cluster.marathon });
   warnAboutOneInstance(application, options);
+  warnAboutMissingPort(application, options);
   // Version 0.5.0 added `inStack()`.
   if (scope === cluster) {
     guardApplication(application, options, props);

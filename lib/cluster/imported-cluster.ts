@@ -10,6 +10,7 @@ import { warnAboutOneInstance } from "./application-instances";
 import { applicationProps, ClusterApplicationOptions } from "./cluster-application";
 import { IMesosCluster, MesosClusterAttributes } from "./cluster-interface";
 import { ClusterJobOptions, jobProps } from "./cluster-job";
+import { warnAboutMissingPort } from "./missing-port";
 import { nameIn } from "./names";
 
 const CLUSTER = literal(text(/^[a-z0-9-]+$/, "the name of a cluster: lowercase letters, digits, and dashes", "prod"));
@@ -33,6 +34,7 @@ export class ImportedCluster extends Construct implements IMesosCluster {
     const props = applicationProps(`${this.node.path}/${constructId}`, `${this.teamName}/${nameIn(this, constructId)}`, options);
     const application = this.releases.addApplication(this, constructId, props, taskRoleName);
     warnAboutOneInstance(application, options);
+    warnAboutMissingPort(application, options);
     return application;
   }
 

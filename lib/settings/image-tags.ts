@@ -1,6 +1,7 @@
 /** Finds the names of images that an unset variable leaves behind. */
 import { ConfigurationError, ErrorDetails } from "../core/errors";
 import { WarningDetails, withId } from "../core/warning-ids";
+import { invalidImageName } from "./image-names";
 
 /** Terraform reads this pattern too. */
 export const EMPTY_TAG = /[:@]$|:@/;
@@ -15,12 +16,15 @@ export function checkImageTag(path: string, property: string, image: string | un
   }
 }
 
-/** Also reports the tags that JavaScript and Python write for a missing value. A registry could have those, so they are no error. */
+/** Also reports other invalid names, and the tags that JavaScript and Python write for a missing value. A registry could have those, so they are no error. */
 export function imageTagWarning(property: string, image: string | undefined): WarningDetails | undefined {
   const unset = /:(undefined|null|None)(@|$)/.test(image ?? "")
     ? { what: `${property} seems to get its tag from an unset variable`, got: image, fix: FIX }
     : undefined;
-  return withId("empty-image-tag", emptyTag(property, image) ?? unset);
+  return (
+    withId("empty-image-tag", emptyTag(property, image) ?? unset) ??
+    withId("invalid-image-name", invalidImageName(property, image))
+  );
 }
 
 export function emptyTagDetails(property: string): ErrorDetails {

@@ -2,7 +2,7 @@ import { TerraformVariable } from "cdktf";
 import { ClusterApplicationOptions, Duration, MachineAccess, MarathonConstraint, MarathonNetwork, Secret } from "../../lib";
 import { applicationProps } from "../../lib/cluster/cluster-application";
 import { jobProps } from "../../lib/cluster/cluster-job";
-import { newStack } from "../support/cluster";
+import { newStack, warningsWithId } from "../support/cluster";
 import { inputOf, newCluster, warningIds } from "./clusters";
 
 const SHOP = { image: "shop:1", port: 3000 };
@@ -122,4 +122,21 @@ test("refuses an image with an empty tag", () => {
     "image of the application /shop must not have an empty tag",
   );
   expect(() => cluster.addJob("Report", { image: "report@", cmd: "report" })).toThrow("image must not have an empty tag");
+});
+
+test("a command that expects a port asks for one", () => {
+  const { stack, cluster } = newCluster();
+  const cases: Record<string, ClusterApplicationOptions> = {
+    Indexed: { cmd: "exec shop --port $PORT0" },
+    Braced: { args: ["sh", "-c", "exec shop -b 0.0.0.0:${PORT}"] },
+    WithPort: { cmd: "exec shop --port $PORT0", port: 3000 },
+    OwnValue: { cmd: "exec worker --database-port $PORT", env: { PORT: "5432" } },
+    Assigned: { cmd: "PORT=5432; exec worker $PORT" },
+    Fallback: { cmd: "exec worker ${PORT:-1} $PORTAL" },
+  };
+  Object.entries(cases).forEach(([id, options]) => cluster.addApplication(id, { image: "shop:1", ...options }));
+  expect(warningsWithId(stack, "missing-port")).toEqual([
+    expect.stringMatching(/Indexed: the command uses \$PORT0, .*; set port/),
+    expect.stringMatching(/Braced: the command uses \$PORT, /),
+  ]);
 });

@@ -1,6 +1,7 @@
 import { join } from "path";
 import { TerraformVariable } from "cdktf";
-import { JenkinsMesos, MarathonApplication, MarathonGroup, MarathonPod, Secret } from "../../lib";
+import { JenkinsMesos, MarathonApplication, MarathonGroup, MarathonPod, MetronomeNetwork, Secret } from "../../lib";
+import { invalidImageName } from "../../lib/settings/image-names";
 import { KEEP_VALUE } from "../../lib/workloads/definitions/kept-values";
 import { plainSecretWarning } from "../../lib/workloads/secrets/plain-secrets";
 import { newStack, warningsWithId } from "../support/cluster";
@@ -60,6 +61,76 @@ describe("an empty tag", () => {
       expect.stringContaining("dockerImage of the template java must not have an empty tag"),
     ]);
   });
+});
+
+describe("the name of an image", () => {
+  const variable = new TerraformVariable(newStack(), "part", {});
+  const withReferences = (image: string) =>
+    image.replaceAll("#", variable.stringValue).replace("NUMBER", `${variable.numberValue}`);
+
+  test.each([
+    "nginx",
+    "a__b/c--d.e:V1_2-rc.1",
+    "Registry.Example.com:5000/team/shop:1",
+    "[fd00::a]:5000/shop",
+    `shop:1@sha256:${"0a".repeat(32)}`,
+    "#",
+    "#:5000/#:V#",
+    "#/shop#A",
+    "example.com:#/shop@#",
+    "shop:NUMBER",
+  ])("can be %s", (image) => {
+    expect(invalidImageName("image", withReferences(image))).toBeUndefined();
+  });
+
+  test.each([
+    ["example/report:feature/login", "each / in the tag"],
+    ["#:feature/login", "each / in the tag"],
+    ["example/report:12/#", "each / in the tag"],
+    ["$REGISTRY/shop:$TAG", "placeholder"],
+    ["shop:${TAG}", "placeholder"],
+    ["shop:{{tag}}", "placeholder"],
+    ["https://#/shop", "scheme"],
+    ["#:1.4+build", "only letters"],
+    ["ghcr.io/Acme/shop:#", "in lowercase"],
+    ["Shop:1", "lowercase repository"],
+    ["example.com//shop", "lowercase repository"],
+    ["shop:-1", "lowercase repository"],
+    ["shop:sha256:0a", "lowercase repository"],
+    ["shop@sha256:0a", "complete digest"],
+  ])("cannot be %s", (image, fix) => {
+    expect(invalidImageName("image", withReferences(image))?.fix).toContain(fix);
+  });
+
+  test("is an error only if no release can succeed", () => {
+    const { stack, marathon, addPool, addApplication, addJob } = needsCluster();
+    const image = "$REGISTRY/shop:$TAG";
+    addPool("Agents");
+    addApplication("Stopped", { ...from(image), instances: 0 });
+    addApplication("Kept", from(KEEP_VALUE));
+    addJob("Report", { docker: { image } });
+    expect(warningsWithId(stack, "invalid-image-name")).toEqual([
+      expect.stringContaining("/stopped must be a name that Docker can read"),
+      expect.stringContaining("report must be a name that Docker can read"),
+    ]);
+
+    const file = fileWith({ id: "/file", container: { type: "DOCKER", docker: { image } } });
+    expect(() => MarathonApplication.fromFile(stack, "File", file, { marathon })).toThrow(
+      `a.json: image of the application /file must be a name that Docker can read, got "${image}"; replace the placeholder`,
+    );
+  });
+});
+
+test("a job gets a warning about the names and the network of DC/OS", () => {
+  const { stack, addPool, addJob } = needsCluster();
+  addPool("Agents");
+  addJob("Named", { env: { DB: "db.marathon.l4lb.thisdcos.directory:5432" } });
+  addJob("Joined", { docker: { image: "report:1" }, networks: [MetronomeNetwork.container("dcos")] });
+  addJob("Plain", { env: { DB: "db.example.com" } });
+  expect(warningsWithId(stack, "dcos-address")).toEqual([
+    expect.stringContaining('job named uses names that resolve only in DC/OS, got "db.marathon.l4lb.thisdcos.directory"'),
+    expect.stringContaining("set networks to [MetronomeNetwork.bridge()]"),
+  ]);
 });
 
 describe("a literal secret", () => {

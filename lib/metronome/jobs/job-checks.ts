@@ -6,6 +6,7 @@ import { isUnresolved } from "../../machine/unresolved";
 import { IMesosMasters } from "../../mesos/cluster";
 import { dockerPrivilegeWarning, dockerRootWarning } from "../../mesos/security/docker-root";
 import { requires } from "../../settings/check-value";
+import { dcosNetworkWarning } from "../../workloads/dcos-network";
 import { JsonObject } from "../../workloads/definitions/definition-catalogue";
 import { TaskNeeds } from "../../workloads/needs/task-needs";
 import { gpuRequirements } from "../../workloads/placement/gpu-offers";
@@ -71,6 +72,12 @@ export function checkTasks(
       dockerRootWarning(masters._security, requirements.subject, dockerTask),
       dockerPrivilegeWarning(masters, requirements.subject, dockerTask),
       ...closedPortWarnings(job, requirements.subject, jobTexts(props), () => poolsFor(masters, requirements)),
+      dcosNetworkWarning(masters, {
+        subject: requirements.subject,
+        dockerNetwork: props.docker && props.networks?.[0]?._name,
+        networkClass: "MetronomeNetwork",
+        texts: jobTexts(props),
+      }),
     ],
   }));
 }

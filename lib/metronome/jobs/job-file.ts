@@ -1,4 +1,5 @@
 import { Duration } from "../../core/duration";
+import { isPlainObject } from "../../core/plain-object";
 import { DefinitionFile, FileJson, lowerCaseKeys } from "../../workloads/definitions/definition-file";
 import { environmentOf, FROM_FILE, networksOf, propertiesOf } from "../../workloads/definitions/file-properties";
 import { MetronomeConstraint } from "./constraint";
@@ -29,6 +30,21 @@ const IN_FILES = CATALOGUE.with({
   history: "any",
   historySummary: "any",
 });
+
+/** The JSON editor of DC/OS has a job as `{ "job": ..., "schedule": ... }`. Returns it as Metronome exports it. */
+export function unwrapJob(content: unknown): unknown {
+  const { job, schedule, run } = lowerCaseKeys(content);
+  if (run !== undefined || !isPlainObject(job)) {
+    return content;
+  }
+
+  const beside = Object.entries(content as object).filter(([key]) => !/^(job|schedule)$/i.test(key));
+  const { schedules = [], ...fields } = { ...Object.fromEntries(beside), ...job } as FileJson;
+  const all = [schedules, schedule].flat().filter((each) => each !== undefined && each !== null);
+  // A file without a schedule keeps the deployed one, unless it has an empty list.
+  const hasSchedules = all.length > 0 || "schedules" in { ...(content as object), ...job };
+  return hasSchedules ? { ...fields, schedules: all } : fields;
+}
 
 /** Returns the properties of the job that a file defines. */
 export function readJob(file: DefinitionFile, content: unknown): MetronomeJobOptions {

@@ -20,7 +20,7 @@ import type { IMetronomeService } from "../metronome-service";
 import { JobDependencies } from "./dependents";
 import { CATALOGUE } from "./job-catalogue";
 import { checkGpus, checkTasks, describeTasks, warnAboutSchedule } from "./job-checks";
-import { readJob } from "./job-file";
+import { readJob, unwrapJob } from "./job-file";
 import { checkJobMaps, resolveJob } from "./job-model";
 import { MetronomeJobOptions } from "./job-options";
 
@@ -125,7 +125,7 @@ export class MetronomeJob extends Construct implements IMetronomeJob {
   }
 
   /**
-   * Deploys the job in a JSON file, with the schedule in its field `schedules`. Unknown fields are kept with a warning.
+   * Deploys the job in a JSON file, with the schedule in its field `schedules`, or as the JSON editor of DC/OS shows it. Unknown fields are kept with a warning.
    *
    * @param scope parent construct
    * @param id construct ID
@@ -133,7 +133,7 @@ export class MetronomeJob extends Construct implements IMetronomeJob {
    * @param options the service that runs it
    */
   public static fromFile(scope: Construct, id: string, file: string, options: MetronomeDeploymentOptions): MetronomeJob {
-    return fromJson(scope, id, file, readJsonFile(`${scope.node.path}/${id}`, file), options);
+    return fromJson(scope, id, file, unwrapJob(readJsonFile(`${scope.node.path}/${id}`, file)), options);
   }
 
   /**
@@ -146,10 +146,11 @@ export class MetronomeJob extends Construct implements IMetronomeJob {
    */
   public static fromExport(scope: Construct, id: string, file: string, options: MetronomeDeploymentOptions): MetronomeJob[] {
     const parent = new Construct(scope, id);
-    const [source, jobs] = [new DefinitionFile(parent.node.path, file), readJsonFile(parent.node.path, file)];
-    if (!Array.isArray(jobs)) {
+    const [source, content] = [new DefinitionFile(parent.node.path, file), readJsonFile(parent.node.path, file)];
+    if (!Array.isArray(content)) {
       throw source.error("this is not a list of jobs", "use MetronomeJob.fromFile() for one job");
     }
+    const jobs = content.map(unwrapJob);
     if (jobs.length > 0 && !jobs.some((job) => "schedules" in lowerCaseKeys(job))) {
       source.warn(
         "no job has the field schedules, so the stack does not manage their schedules; export them with GET /v1/jobs?embed=schedules",

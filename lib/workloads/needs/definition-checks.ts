@@ -1,5 +1,8 @@
 import { checkLater } from "../../core/check-later";
+import { ConfigurationError } from "../../core/errors";
+import { invalidImageName } from "../../settings/image-names";
 import { checkImageTag, imageTagWarning } from "../../settings/image-tags";
+import { KEEP_VALUE } from "../definitions/kept-values";
 import { plainSecretWarning } from "../secrets/plain-secrets";
 import { refuseEmptyTags } from "./planned-tags";
 import { shellSignalWarning } from "./shell-signals";
@@ -10,17 +13,23 @@ export function checkDefinition(needs: TaskNeeds): void {
   const { scope, kind, requirements, definition, dockerTask } = needs;
   const { subject, instances } = requirements;
   const property = `image of ${subject}`;
+  const images = definition.images.filter((image) => image !== KEEP_VALUE);
 
   // A deployment that starts no task succeeds with any image, so such stacks must keep working.
   if (kind !== "job" && instances !== 0) {
-    definition.images.forEach((image) => checkImageTag(scope.node.path, property, image));
+    images.forEach((image) => checkImageTag(scope.node.path, property, image));
+    // Mesos itself also reads other names, for example from a folder of archives.
+    const invalid = dockerTask && invalidImageName(property, images[0]);
+    if (invalid !== undefined) {
+      throw new ConfigurationError(scope.node.path, invalid);
+    }
   }
   if (kind === "job" || instances !== 0) {
     refuseEmptyTags(needs, property);
   }
 
   const warnings = [
-    ...definition.images.map((image) => imageTagWarning(property, image)),
+    ...images.map((image) => imageTagWarning(property, image)),
     plainSecretWarning(subject, definition.variables),
     dockerTask && shellSignalWarning(subject, definition),
   ];

@@ -23,6 +23,23 @@ test("an export loads without its status, and warns if it lacks the schedules", 
   expect(warnings(stack).join()).toContain("export them with GET /v1/jobs?embed=schedules");
 });
 
+test("a job from the JSON editor of DC/OS loads with its schedule", () => {
+  const { stack, metronome } = metronomeWithAccess();
+  const [run, schedule] = [{ cmd: "x" }, { id: "default", cron: "0 3 * * *", timezone: "Europe/Berlin" }];
+  const load = (id: string, json: object) =>
+    MetronomeJob.fromFile(stack, id, savedFile("job.json", JSON.stringify(json)), { metronome });
+  load("A", { job: { id: "a", run }, schedule });
+  load("B", { job: { id: "b", run }, owner: "data" });
+  const list = savedFile("jobs.json", JSON.stringify([{ job: { id: "c", run }, schedule }]));
+  MetronomeJob.fromExport(stack, "Jobs", list, { metronome });
+
+  expect(inputOf(stack, "A")).toMatchObject({ job: { id: "a", run }, schedule });
+  expect(inputOf(stack, "B")).toMatchObject({ job: { id: "b", run }, keepsSchedule: true });
+  expect(inputOf(stack, "Jobs/c")).toMatchObject({ schedule });
+  expect(warnings(stack).filter((each) => each.includes(".json"))).toEqual([expect.stringContaining("owner is unknown")]);
+  expect(() => load("D", { job: { id: "d", run, schedules: [schedule] }, schedule })).toThrow("at most one item");
+});
+
 test("rejects jobs that depend on each other", () => {
   const { stack, metronome } = metronomeWithAccess();
   const jobs = ["ab", "ba"].map(([id, other]) => ({ id, dependencies: [{ id: other }], run: { cmd: "x" } }));

@@ -1,36 +1,24 @@
 import { WarningDetails } from "../../../core/warning-ids";
 import { IMesosMasters } from "../../../mesos/cluster";
+import { dcosNetworkWarning, lacksDcosNetwork } from "../../../workloads/dcos-network";
 import { FileJson } from "../../../workloads/definitions/definition-file";
 import { containersOf, textsOf } from "../../volumes/task-containers";
 
 /**
- * Marathon accepts the virtual addresses of DC/OS, but only its network serves them. Existing hosts and imported masters can have that network.
+ * Marathon accepts the virtual addresses of DC/OS, but only its network serves them.
  *
  * @param definition an application or a pod, as Marathon gets it
  */
 export function dcosAddressWarning(subject: string, definition: FileJson, masters: IMesosMasters): WarningDetails | undefined {
-  if (masters._nodes?._machines.isInAws !== true) {
-    return undefined;
-  }
-
   const { portDefinitions = [], container = {}, containers = [], networks = [], ipAddress } = definition;
-  // Placement already checks the networks of Mesos' own containers.
-  if (container.type === "DOCKER" && (networks[0]?.name ?? ipAddress?.networkName) === "dcos") {
-    return {
-      id: "dcos-address",
-      what: `${subject} cannot start without the Docker network dcos, which only DC/OS creates`,
-      fix: "set networks to [MarathonNetwork.bridge()], or create that network on the agents",
-    };
-  }
-
-  const names = textsOf(containersOf(definition)).flatMap((text) => text.match(/(?<![\w.-])[\w.-]+\.thisdcos\.directory/g) ?? []);
-  if (names.length > 0) {
-    return {
-      id: "dcos-address",
-      what: `${subject} uses names that resolve only in DC/OS`,
-      got: [...new Set(names)],
-      fix: "give each server a route with tcpPort, and use its name in Traefik's domain",
-    };
+  const warning = dcosNetworkWarning(masters, {
+    subject,
+    dockerNetwork: container.type === "DOCKER" ? (networks[0]?.name ?? ipAddress?.networkName) : undefined,
+    networkClass: "MarathonNetwork",
+    texts: textsOf(containersOf(definition)),
+  });
+  if (warning !== undefined || !lacksDcosNetwork(masters)) {
+    return warning;
   }
 
   const ports: FileJson[] = [
