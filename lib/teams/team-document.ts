@@ -1,6 +1,7 @@
 import { createHash } from "node:crypto";
 import { gzipSync } from "node:zlib";
 import { Construct } from "constructs";
+import { selfExtracting } from "../bundler/packed-text";
 import { program, pythonProgram } from "../bundler/program";
 import { MAX_REQUEST_CHARACTERS, MAX_REQUEST_SECONDS, REQUEST_PARAMETER, STEP_PARAMETER } from "../contracts/teams/request";
 import { TeamShare } from "../contracts/teams/share";
@@ -22,8 +23,8 @@ const REFERENCE_LENGTH = 120;
 /** The part of a reference that differs from the others, and that gzip cannot shorten. */
 const RANDOM_LENGTH = 32;
 
-/** The place of the operating system in the header of gzip, and the value for Unix. */
-const [SYSTEM_BYTE, UNIX] = [9, 3];
+/** Packing takes half a second, and all teams have the same program. */
+let packedCache: readonly string[] | undefined;
 
 export interface TeamDocumentProps {
   readonly name: string;
@@ -35,10 +36,9 @@ export interface TeamDocumentProps {
 
 /** Creates the only document that a team may send. */
 export function createTeamDocument(scope: Construct, { name, python, tags, share }: TeamDocumentProps): SsmDocument {
-  const packed = packedProgram();
   // Systems Manager would read Docker's template for log streams as a parameter.
   const shareText = () => asciiJson(share()).replaceAll("{{", String.raw`\u007b\u007b`);
-  const contentWith = (text: string) => documentContent(name, python, packed, text);
+  const contentWith = (text: string) => documentContent(name, python, text);
   const fitsUncompressed = () => contentWith(withTypicalValues(shareText())).length <= MAX_DOCUMENT_BYTES;
   const template = (text: () => string) => lazyTemplate(() => renderTemplate(referencesInJson(text())));
 
@@ -77,13 +77,8 @@ function withTypicalValues(text: string): string {
   return text.replace(TOKEN, (token) => sha256(token).slice(0, RANDOM_LENGTH).padStart(REFERENCE_LENGTH, "x"));
 }
 
-function packedProgram(): string {
-  const packed = gzipSync(pythonProgram("team.release"));
-  packed[SYSTEM_BYTE] = UNIX;
-  return packed.toString("base64");
-}
-
-function documentContent(name: string, python: string, packed: string, share: string): string {
+function documentContent(name: string, python: string, share: string): string {
+  packedCache ??= selfExtracting(pythonProgram("team.release"));
   const runCommand = [
     ...program("terraform/machine-commands.sh")
       .split("\n")
@@ -97,7 +92,10 @@ function documentContent(name: string, python: string, packed: string, share: st
     "  *) work=$(mktemp -d) || exit 1 ;;",
     "esac",
     `trap 'rm -rf "$work" $place' EXIT`,
-    `echo ${packed} | base64 -d | gunzip > "$work/program" || exit 1`,
+    `cat > "$work/packed" <<'PACKED'`,
+    ...packedCache,
+    "PACKED",
+    `${python} "$work/packed" "$work/program" || exit 1`,
     `${python} "$work/program" > "$work/out" 2> "$work/errors" 8<&- <<'INPUT'`,
     `{"share": ${share},`,
     `"request": "{{ ${REQUEST_PARAMETER} }}"}`,

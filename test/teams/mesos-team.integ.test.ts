@@ -55,7 +55,7 @@ describe("a team", () => {
 
   test("appears in a snapshot with its share, and without its program", () => {
     const text = JSON.stringify(SynthesizedCluster.fromStack(stack).resources);
-    expect([text.includes("*.shop.corp"), text.includes("H4sI")]).toEqual([true, false]);
+    expect([text.includes("*.shop.corp"), text.includes("PACKED")]).toEqual([true, false]);
   });
 });
 

@@ -1,9 +1,8 @@
 import { spawnSync } from "node:child_process";
 import { mkdirSync, readdirSync, writeFileSync } from "node:fs";
-import { gzipSync } from "node:zlib";
 import { TEAM_REQUEST } from "../../lib/contracts/teams/call";
 import { CLOCK } from "../remote/run-command";
-import { clusterForTeams, documentOf, filledScript } from "../support/stacks/team-machine";
+import { clusterForTeams, documentOf, filledScript, withProgram } from "../support/stacks/team-machine";
 import { HANGS, inFolder } from "../support/tools";
 
 const KEY = "0123456789abcdef";
@@ -20,9 +19,7 @@ if "release" in sys.stdin.read().split('"request"')[1]:
 
 const { stack, addTeam } = clusterForTeams();
 ["Shop", "Blog"].forEach((id) => addTeam(id));
-const [shop, blog] = ["Shop", "Blog"].map((id) =>
-  documentOf(stack, id).script.replace(/(?<=^echo )\S+/m, gzipSync(PROGRAM).toString("base64")),
-);
+const [shop, blog] = ["Shop", "Blog"].map((id) => withProgram(documentOf(stack, id).script, PROGRAM));
 
 /** Runs the document in the file `document`. The release ends after 40 seconds, and the AWS CLI then prints "ended". */
 const AWS = String.raw`cd "$TMPDIR"

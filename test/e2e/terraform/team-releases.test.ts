@@ -1,8 +1,8 @@
 import { execFile } from "child_process";
 import { delimiter } from "path";
-import { gunzipSync, gzipSync } from "zlib";
 import { TerraformOutput } from "cdktf";
 import { IMesosCluster, MachineAccess, MesosCluster, RemovalPolicy } from "../../../lib";
+import { pythonProgram } from "../../../lib/bundler/program";
 import { PublishedTeam, teamParameterName } from "../../../lib/contracts/teams/published";
 import { inputOf, newCluster } from "../../cluster/clusters";
 import { FAKE_CLOCK } from "../../fakes/fake-clock";
@@ -12,7 +12,7 @@ import { FakeMetronome } from "../../fakes/metronome/fake-metronome";
 import { newStack } from "../../support/cluster";
 import { describeWithAws, putParameter } from "../../support/embedded-aws";
 import { savedDirectory } from "../../support/inputs/user-files";
-import { documentOf, filledScript } from "../../support/stacks/team-machine";
+import { documentOf, filledScript, withProgram } from "../../support/stacks/team-machine";
 import { Terraform } from "../../support/terraform/terraform";
 
 const PUBLISHED: PublishedTeam = {
@@ -48,12 +48,8 @@ function documentFor(endpoints: Record<"marathon" | "metronome", string>): strin
     marathon: { ...share.marathon, client: { endpoints: [endpoints.marathon] } },
     metronome: { ...share.metronome, client: { endpoints: [endpoints.metronome] } },
   };
-  return script
-    .replace(/^\{"share": .*/m, () => `{"share": ${JSON.stringify(local)},`)
-    .replace(/(?<=^echo )\S+/m, (packed) => {
-      const program = String(gunzipSync(Buffer.from(packed, "base64")));
-      return gzipSync(FAKE_CLOCK + program.replace(/^SIGN_OF_SETUP = .*/m, 'SIGN_OF_SETUP = "/"')).toString("base64");
-    });
+  const program = FAKE_CLOCK + pythonProgram("team.release").replace(/^SIGN_OF_SETUP = .*/m, 'SIGN_OF_SETUP = "/"');
+  return withProgram(script, program).replace(/^\{"share": .*/m, () => `{"share": ${JSON.stringify(local)},`);
 }
 
 /** An AWS CLI that runs the document on this computer. */

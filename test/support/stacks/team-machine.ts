@@ -1,6 +1,7 @@
 import { gzipSync } from "node:zlib";
 import { TerraformStack } from "cdktf";
 import { MesosTeam, MesosTeamProps } from "../../../lib";
+import { selfExtracting } from "../../../lib/bundler/packed-text";
 import { pythonProgram } from "../../../lib/bundler/program";
 import { TeamShare } from "../../../lib/contracts/teams/share";
 import { newCluster } from "../../cluster/clusters";
@@ -33,6 +34,11 @@ export function documentOf(stack: TerraformStack, team = "Shop") {
   const script = lines.join("\n");
   const share: TeamShare = JSON.parse(script.split(/INPUT'?\n/)[1]).share;
   return { script, share, parameters: document.parameters };
+}
+
+/** The script of a document, with a different Python program. */
+export function withProgram(script: string, program: string): string {
+  return script.replace(/(?<=<<'PACKED'\n)[^]*?(?=\nPACKED\n)/, () => selfExtracting(program).join("\n"));
 }
 
 /** The script that the SSM agent runs for a command, with a folder in place of `/run`. */
