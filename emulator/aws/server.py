@@ -39,6 +39,7 @@ boto3.Session = functools.cache(boto3.Session)
 
 import auto_scaling
 import service_quotas
+import teams
 from moto import backends
 from moto.core import responses
 from moto.ec2.exceptions import EC2ClientError
@@ -64,6 +65,7 @@ from werkzeug.wsgi import get_input_stream
 
 auto_scaling.install()
 service_quotas.install()
+teams.install()
 
 # moto looks up both for each request, which takes a third of its time.
 MODULES = list(backends.list_of_moto_modules())

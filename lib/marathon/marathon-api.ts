@@ -7,6 +7,7 @@ import { secretsFile } from "../frameworks/framework-role";
 import { ImportedFramework } from "../frameworks/imported-framework";
 import { certificateFile } from "../frameworks/java-keystore";
 import { IMesosMasters } from "../mesos/cluster";
+import { PolicyDetachments } from "../nodes/aws/policy-detachments";
 import { INodes } from "../nodes/nodes";
 import { marathonVersion } from "../packages/marathon-packages";
 import { keepsFlag } from "../settings/kept-settings";
@@ -86,6 +87,10 @@ export function describeMarathonApi(
   const machine = deploymentMachine(nodes);
   if (machine === undefined) {
     return undefined;
+  }
+  if (machine.host.access._ssh === undefined) {
+    // Such a Marathon can have teams, and the last one can just have left the stack.
+    PolicyDetachments.of(service);
   }
 
   const api = apiOn(service, masters, machine, facts, keepsFlag(kept, "enable_features"));

@@ -61,6 +61,14 @@ export interface MesosTeamOptions {
    * @default - none, and a plan that takes a pool from the team fails
    */
   readonly formerPools?: IMesosAgentPool[];
+
+  /**
+   * Names of the existing IAM roles that get the team's policy, such as that of its pipeline. They must be in the cluster's account.
+   * Removing the team detaches the policy from these, and from every other role, user, and group.
+   *
+   * @default - none; attach `policyArn` yourself
+   */
+  readonly roles?: string[];
 }
 
 /** Properties of a team. */

@@ -9,7 +9,10 @@ import { numberIn } from "../marathon/options/option-rules";
 import { CATALOGUE as JOB_CATALOGUE } from "../metronome/jobs/job-catalogue";
 import { MetronomeApi } from "../metronome/metronome-api";
 import { followDefaultsOf, MachineDefaults } from "../nodes/defaults/machine-defaults";
+import { regionOf } from "../nodes/aws/location";
 import { checkProperties } from "../properties/check-properties";
+import { awsCredentials } from "../remote/aws-credentials";
+import { awsCliVariables } from "../remote/local-step";
 import { followNetwork } from "../terraform/aws-provider";
 import { parameterTags } from "../terraform/tags";
 import { lazyTemplate } from "../terraform/template";
@@ -20,7 +23,7 @@ import { FrameworkSecrets } from "../workloads/secrets/framework-secrets";
 import { announceTeam } from "./announce-team";
 import { MesosTeamProps } from "./mesos-team-props";
 import { Shares } from "./share-checks";
-import { createTeamDocument } from "./team-document";
+import { createTeamDocument, deleteOldVersions } from "./team-document";
 import { TeamFramework, teamFramework } from "./team-frameworks";
 import { publishedValue } from "./team-parameter";
 import { createTeamPolicy } from "./team-policy";
@@ -44,7 +47,7 @@ export class MesosTeam extends Construct {
   /** Name of the team, which starts its IDs and its default host names. */
   public readonly teamName: string;
 
-  /** ARN of the managed policy for the team's pipeline and its developers. Attach it to their roles. */
+  /** ARN of the managed policy for the team's pipeline and its developers. The roles in `roles` already have it. */
   public readonly policyArn: string;
 
   /** Outbound connections of the team's tasks, such as to a database. They are open to all tasks of its pools. */
@@ -86,7 +89,10 @@ export class MesosTeam extends Construct {
 
     const parameterName = teamParameterName(this.clusterName, this.teamName);
     const value = lazyTemplate(() => publishedValue(this.published(owned, props, logGroup), this.shareWith(owned)));
-    new SsmParameter(this, "team-parameter", { name: parameterName, type: "String", value, tags });
+    const account = awsCliVariables(regionOf(this), () => awsCredentials(this, nodes._machines.options.access ?? {}, document));
+    // A team must not learn of a share before its document has it.
+    const dependsOn = [deleteOldVersions(this, document, account)];
+    new SsmParameter(this, "team-parameter", { name: parameterName, type: "String", value, tags, dependsOn });
 
     const machines = props.metronome?.nodes === nodes ? [this.marathon] : frameworks;
     const instanceArns = machines.flatMap((each) => each.instanceArns);
@@ -96,6 +102,8 @@ export class MesosTeam extends Construct {
       parameterName,
       instanceArns,
       logGroup,
+      roles: props.roles,
+      account,
       tags,
     }).arn;
   }

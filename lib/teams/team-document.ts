@@ -10,10 +10,12 @@ import { checkLater } from "../core/check-later";
 import { Fn, TerraformResource } from "../core/terraform";
 import { TOKEN } from "../core/tokens";
 import { asciiJson, shellQuote } from "../machine/files/formats";
+import { localStep } from "../remote/local-step";
 import { HOUR } from "../remote/systems-manager-command";
-import { terraformAddress } from "../terraform/dependencies";
 import { withGzipMargin } from "../terraform/gzip";
 import { lazyTemplate, referencesInJson, renderTemplate } from "../terraform/template";
+
+export const DELETE_OLD_VERSIONS = program("terraform/aws-cli.sh", "terraform/delete-old-versions.sh");
 
 const MAX_DOCUMENT_BYTES = 64_000;
 
@@ -34,7 +36,12 @@ export interface TeamDocumentProps {
   readonly share: () => TeamShare;
 }
 
-/** Creates the only document that a team may send. */
+/**
+ * Creates the only document that a team may send.
+ *
+ * A change updates it in place, so the team keeps its former document until everything that the new one needs is ready. Terraform would
+ * delete a replaced document before all of that.
+ */
 export function createTeamDocument(scope: Construct, { name, python, tags, share }: TeamDocumentProps): SsmDocument {
   // Systems Manager would read Docker's template for log streams as a parameter.
   const shareText = () => asciiJson(share()).replaceAll("{{", String.raw`\u007b\u007b`);
@@ -42,14 +49,14 @@ export function createTeamDocument(scope: Construct, { name, python, tags, share
   const fitsUncompressed = () => contentWith(withTypicalValues(shareText())).length <= MAX_DOCUMENT_BYTES;
   const template = (text: () => string) => lazyTemplate(() => renderTemplate(referencesInJson(text())));
 
-  // SendCommand accepts every version of a document, so an update would leave the team its former share.
-  const version = new TerraformResource(scope, "team-share", { terraformResourceType: "terraform_data" });
-  version.addOverride("triggers_replace", {
+  // Plans and snapshots show the share here, where it is never compressed.
+  const summary = new TerraformResource(scope, "team-share", { terraformResourceType: "terraform_data" });
+  summary.addOverride("triggers_replace", {
     program: sha256(contentWith("")),
     share: template(shareText),
   });
 
-  const compressedShare = Fn.base64gzip(version.getStringAttribute("triggers_replace.share"));
+  const compressedShare = Fn.base64gzip(summary.getStringAttribute("triggers_replace.share"));
   const content = () => contentWith(fitsUncompressed() ? shareText() : `"${compressedShare}"`);
 
   checkLater(scope, () => {
@@ -60,13 +67,22 @@ export function createTeamDocument(scope: Construct, { name, python, tags, share
     return { errors: length > MAX_DOCUMENT_BYTES ? [{ what, got: length, fix }] : [] };
   });
 
-  return new SsmDocument(scope, "team-document", {
-    name,
-    documentType: "Command",
-    content: template(content),
-    tags,
-    lifecycle: { replaceTriggeredBy: [terraformAddress(version)] },
+  return new SsmDocument(scope, "team-document", { name, documentType: "Command", content: template(content), tags });
+}
+
+/**
+ * Creates the step that follows each update of a document. SendCommand accepts every version, so the team could keep its former share.
+ *
+ * @param account the variables of the AWS CLI
+ */
+export function deleteOldVersions(scope: Construct, document: SsmDocument, account: Record<string, string>): TerraformResource {
+  const variables = { ...account, IF_FAILED: "", DOCUMENT: document.name, VERSION: document.latestVersion };
+  const step = new TerraformResource(scope, "old-versions", {
+    terraformResourceType: "terraform_data",
+    provisioners: [localStep(renderTemplate(DELETE_OLD_VERSIONS), "delete_old_versions", variables)],
   });
+  step.addOverride("triggers_replace", { version: document.latestVersion });
+  return step;
 }
 
 function sha256(text: string): string {

@@ -1,8 +1,15 @@
 import { Construct } from "constructs";
-import { DataAwsCallerIdentity, DataAwsPartition, IamPolicy } from "../core/aws";
+import { DataAwsCallerIdentity, DataAwsPartition, IamPolicy, IamRolePolicyAttachment } from "../core/aws";
+import { ConfigurationError } from "../core/errors";
+import { isWholeListToken } from "../core/tokens";
 import { regionOf } from "../nodes/aws/location";
+import { PolicyDetachments } from "../nodes/aws/policy-detachments";
+import { checkValue } from "../settings/check-value";
+import { text } from "../settings/value-types";
 import { repeatForNewMachines } from "../terraform/repeated-steps";
-import { renderTemplate } from "../terraform/template";
+import { eachItem, lazyValue, renderTemplate } from "../terraform/template";
+
+const ROLE_NAME = text(/^[\w+=,.@-]{1,64}$/, "the name of an IAM role, without its path or the rest of its ARN", "shop-pipeline");
 
 export interface TeamPolicyProps {
   readonly teamName: string;
@@ -11,12 +18,16 @@ export interface TeamPolicyProps {
   /** Tags would not do, because the machines of two clusters can have the same names. */
   readonly instanceArns: readonly string[];
   readonly logGroup?: string;
+  /** Names of the roles that get the policy. */
+  readonly roles?: readonly string[];
+  /** The variables of the AWS CLI. */
+  readonly account: Record<string, string>;
   readonly tags?: Record<string, string>;
 }
 
 /** Creates the policy for a team's pipeline. It lacks CancelCommand, which IAM cannot limit to the team's own commands. */
 export function createTeamPolicy(scope: Construct, props: TeamPolicyProps): IamPolicy {
-  const { teamName, documentName, parameterName, instanceArns, logGroup, tags } = props;
+  const { teamName, documentName, parameterName, instanceArns, logGroup, roles = [], account, tags } = props;
   const { partition } = new DataAwsPartition(scope, "partition");
   const { accountId } = new DataAwsCallerIdentity(scope, "account");
   const arn = (service: string, resource: string) => `arn:${partition}:${service}:${regionOf(scope)}:${accountId}:${resource}`;
@@ -40,5 +51,26 @@ export function createTeamPolicy(scope: Construct, props: TeamPolicyProps): IamP
     tags,
   });
   repeatForNewMachines(policy);
+  PolicyDetachments.of(scope).add(policy, account);
+  if (roles.length > 0) {
+    attachToRoles(scope, policy, roles);
+  }
   return policy;
+}
+
+function attachToRoles(scope: Construct, policy: IamPolicy, roles: readonly string[]): void {
+  checkValue(scope.node.path, { roles }, ROLE_NAME);
+  if (isWholeListToken(roles)) {
+    throw new ConfigurationError(scope.node.path, {
+      what: "roles must not be a reference to a whole list, because a plan must know the number of attachments",
+      fix: "list each role, such as [role.name]",
+    });
+  }
+
+  const attachments = new IamRolePolicyAttachment(scope, "team-roles", { policyArn: policy.arn, role: eachItem("value") });
+  // The key of a reference is its expression. With positions as keys, a shorter list would detach roles that stay.
+  const byKey = lazyValue((context) =>
+    Object.fromEntries(roles.map((role) => [String(context.resolve(role)).replace(/[^\w+=,.@-]/g, ""), role])),
+  );
+  attachments.addOverride("for_each", byKey);
 }

@@ -26,8 +26,9 @@ const RECORDS: Readonly<Record<string, string | undefined>> = {
   contents: "triggers_replace",
 };
 
-/** The blocks for agents that leave the stack and for the place of voters, as a construct path or a Terraform address. They repeat the machines. */
-const BOOKKEEPING = /\/(agent removal|voter place)(\/|$)|^terraform_data\.[\w-]+_(agentremoval|voterplace)_/;
+/** The blocks for agents and policies that leave the stack and for the place of voters, as a construct path or a Terraform address. They repeat other resources. */
+const BOOKKEEPING =
+  /(^|\/)(agent removal|voter place|managed policies)(\/|$)|^terraform_data\.([\w-]+_)?(agentremoval|voterplace|managedpolicies)_/;
 
 /** The steps that an application waits for. They would appear if it is a child of its framework. */
 const OF_FRAMEWORK = /\/(Told(\[.*)?|ready)$/;

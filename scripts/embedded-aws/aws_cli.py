@@ -1,4 +1,4 @@
-"""The part of the AWS CLI that the step of a scaling pool uses, for `bin/aws`: SERVICE ACTION --OPTION VALUE..."""
+"""The part of the AWS CLI that the steps of scaling pools and teams use, for `bin/aws`: SERVICE ACTION --OPTION VALUE..."""
 
 import json
 import sys

@@ -62,7 +62,13 @@ test("only the frameworks' machines can read a team's secrets", () => {
   expect(readers.map(([path]) => path)).toEqual([expect.stringMatching(/^Cluster\/Nodes\//)]);
 });
 
-test("the platform can deploy a team, and a review can only read it", async () => {
+const detach = (kind: string, policy: string): Call => [
+  `iam:Detach${kind}Policy`,
+  `arn:aws:iam::${ACCOUNT}:${kind.toLowerCase()}/shop`,
+  { "iam:PolicyARN": policy },
+];
+
+test("the platform can deploy and remove a team, and a review can only read it", async () => {
   const policy = `arn:aws:iam::${ACCOUNT}:policy/mesos-teams/shop-1`;
   const reads: Call[] = [
     ["ssm:GetDocument", DOCUMENT],
@@ -73,8 +79,16 @@ test("the platform can deploy a team, and a review can only read it", async () =
     ["ssm:CreateDocument", DOCUMENT],
     ["ssm:PutParameter", PARAMETER],
     ["iam:CreatePolicyVersion", policy],
+    ...["UpdateDocument", "UpdateDocumentDefaultVersion", "DeleteDocument"].map((name): Call => [`ssm:${name}`, DOCUMENT]),
+    ["iam:AttachRolePolicy", `arn:aws:iam::${ACCOUNT}:role/pipeline`, { "iam:PolicyARN": policy }],
+    ...["Role", "User", "Group"].map((kind) => detach(kind, policy)),
   ];
+  const ofSteps: Call[] = [
+    ["ssm:ListDocumentVersions", DOCUMENT],
+    ["iam:ListEntitiesForPolicy", policy],
+  ];
+  const denied = ["User", "Group"].map((kind) => detach(kind, `arn:aws:iam::${ACCOUNT}:policy/other`));
   const [teams, review] = ["deploy-teams-policy", "pipeline/review-policy"].map((name) => JSON.parse(read(`docs/${name}.json`)));
-  expect(await wrongDecisions([DEPLOY_POLICY, teams], { allowed: [...reads, ...writes] })).toEqual([]);
+  expect(await wrongDecisions([DEPLOY_POLICY, teams], { allowed: [...reads, ...writes, ...ofSteps], denied })).toEqual([]);
   expect(await wrongDecisions([review], { allowed: reads, denied: writes })).toEqual([]);
 });

@@ -3,6 +3,8 @@ import { BUILD_STEPS } from "../../lib/archive-builder/build-steps";
 import { pythonProgram } from "../../lib/bundler/program";
 import { RUN_COMMAND } from "../../lib/contracts/programs/run-command";
 import { TEAM_REQUEST } from "../../lib/contracts/teams/call";
+import { DETACH_POLICY } from "../../lib/nodes/aws/policy-detachments";
+import { DELETE_OLD_VERSIONS } from "../../lib/teams/team-document";
 import { renderScript } from "../../lib/in-place-update/render-script";
 import { MIRRORED_PACKAGES } from "../../lib/machine/software/mirrored-packages";
 import { GROUP_ADDRESSES } from "../../lib/mesos/operator-api/agent-removal";
@@ -100,6 +102,8 @@ function testShellScripts(stacks: GoldenStacks, machines: readonly GoldenMachine
       { place: "removal of agents", text: `#!/bin/sh\n${DRAIN_REMOVED}` },
       { place: "consent", text: `#!/bin/sh\n${PASS_CONSENT}` },
       { place: "addresses of a group", text: `#!/bin/sh\n${GROUP_ADDRESSES}` },
+      { place: "old versions of a document", text: `#!/bin/sh\n${DELETE_OLD_VERSIONS}` },
+      { place: "detachment of a policy", text: `#!/bin/sh\n${DETACH_POLICY}` },
       { place: "replacement of machines", text: `#!/bin/sh\n${REPLACE_MACHINES}` },
     ];
     expect(unexpected(shellcheck(all), [])).toEqual([]);

@@ -1,5 +1,5 @@
 import { spawnSync } from "node:child_process";
-import { TerraformStack } from "cdktf";
+import { Fn, TerraformStack } from "cdktf";
 import { MachineAccess, MesosCluster, MesosTeam, MesosTeamProps, SynthesizedCluster, TaskMetadata } from "../../lib";
 import { newCluster, warningIds } from "../cluster/clusters";
 import { newStack, Synthesized } from "../support/cluster";
@@ -46,11 +46,13 @@ describe("a team", () => {
     expect([status, expected === 0 ? stdout : stderr]).toEqual([expected, expect.stringContaining(text)]);
   });
 
-  test("loses the old versions of its document when its share changes", () => {
-    expect(synthesized.resource("aws_ssm_document", "Shop/team-document").lifecycle).toEqual({
-      replace_triggered_by: [expect.stringMatching(/^terraform_data\.Shop_team-share_/)],
+  test("gets its parameter only after its document has lost the old versions", () => {
+    expect(synthesized.resource("aws_ssm_parameter", "Shop/team-parameter").depends_on).toEqual([
+      expect.stringMatching(/^terraform_data\.Shop_old-versions_/),
+    ]);
+    expect(synthesized.resource("terraform_data", "Shop/old-versions").triggers_replace).toEqual({
+      version: expect.stringMatching(/aws_ssm_document\.Shop_team-document_\w+\.latest_version/),
     });
-    expect(JSON.stringify(synthesized.resource("terraform_data", "Shop/team-share").triggers_replace)).toContain("*.shop.corp");
   });
 
   test("appears in a snapshot with its share, and without its program", () => {
@@ -101,6 +103,8 @@ describe("beside the team shop", () => {
     [{ publicHosts: ["a.example.com"], traefik: undefined }, "require a traefik with publicHttps"],
     [{ secrets: { parameterPaths: ["/apps"] } }, "secrets must not overlap"],
     [{ secrets: { parameterPaths: ["/mesos"] } }, "must not overlap /mesos/prod"],
+    [{ roles: ["arn:aws:iam::123456789012:role/pipeline"] }, "roles[0] must be the name of an IAM role"],
+    [{ roles: Fn.split(",", "a,b") }, "roles must not be a reference to a whole list"],
     [{ ecrRepositories: ["nginx"] }, "the URL of an ECR repository"],
   ])("%j is an error", (props, message) => {
     expect(() => addTeam(`Other${count++}`, props)).toThrow(message);

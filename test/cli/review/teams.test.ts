@@ -10,7 +10,7 @@ test.each([
   ["a new program", documentWith("b", "1"), []],
   ["a new share", documentWith("a", "2"), ["unknown"]],
 ])("judges a team's document with %s", (_, after, risks) => {
-  const change = { actions: ["delete", "create"], before: documentWith("a", "1"), after };
+  const change = { actions: ["update"], before: documentWith("a", "1"), after };
   expect(risksOf(new EditedPlan().add("aws_ssm_document.Shop_team-document_0A1B2C3D", change).review)).toEqual(risks);
 });
 

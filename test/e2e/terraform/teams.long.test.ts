@@ -1,24 +1,52 @@
+import { execFileSync } from "node:child_process";
+import { writeFileSync } from "node:fs";
+import { delimiter } from "node:path";
 import { gunzipSync } from "node:zlib";
+import { IamRole } from "@cdktf/provider-aws/lib/iam-role";
 import { Testing } from "cdktf";
 import { reviewOf, risksOf } from "../../../cli/commands/review/review";
-import { MesosCluster, MesosTeam } from "../../../lib";
+import { MesosCluster, MesosTeam, TraefikDiscovery, TraefikLogLevel } from "../../../lib";
 import { STREAM_OF_TASK } from "../../../lib/contracts/stack/task-logs";
+import { withoutMachines } from "../../../scripts/embedded-aws/embedded-aws";
 import { DEPLOY_POLICY, permissionsOf } from "../../iam/deploy-policy";
 import { ACCOUNT, Call, wrongDecisions } from "../../iam/evaluator";
-import { newStack } from "../../support/cluster";
+import { newStack, Synthesized } from "../../support/cluster";
 import { describeWithAws } from "../../support/embedded-aws";
 import { savedDirectory } from "../../support/inputs/user-files";
 import { read } from "../../support/manual";
 import { clusterForRoles } from "../../support/stacks/task-roles";
 import { AppliedExample, synthesized } from "./applied-example";
 
-function platform(parameterPaths: string[], roles = ["api"]) {
+const DOCUMENT = "mesos-constructs.prod.shop";
+
+interface Platform {
+  /** Undefined for a platform without a team. */
+  readonly parameterPaths?: string[];
+  readonly taskRoles?: string[];
+  readonly hasPipelines?: boolean;
+  /** A change updates Traefik's machine. */
+  readonly logLevel?: TraefikLogLevel;
+  readonly change?: (team: MesosTeam) => void;
+}
+
+function platform({ parameterPaths, taskRoles = ["api"], hasPipelines = false, logLevel, change }: Platform) {
   const { stack, marathon, addPool } = clusterForRoles({ tags: { owner: "platform" } }, { taskLogs: {} });
   addPool("Agents", { size: 1 });
-  const team = new MesosTeam(stack, "Shop", { clusterName: "prod", marathon, secrets: { parameterPaths } });
-  roles.forEach((name) => team.addTaskRole(name));
+  const traefik = new TraefikDiscovery(stack, "Traefik", { marathon, domain: "apps.internal", size: 1, logLevel });
+  if (parameterPaths !== undefined) {
+    // The plan does not know the name of the second role.
+    const roles = hasPipelines ? ["named", new IamRole(stack, "Pipeline", { assumeRolePolicy: TRUST }).name] : undefined;
+    const team = new MesosTeam(stack, "Shop", { clusterName: "prod", marathon, traefik, secrets: { parameterPaths }, roles });
+    taskRoles.forEach((name) => team.addTaskRole(name));
+    change?.(team);
+  }
   return stack;
 }
+
+const TRUST = JSON.stringify({
+  Version: "2012-10-17",
+  Statement: [{ Effect: "Allow", Action: "sts:AssumeRole", Principal: { Service: "codebuild.amazonaws.com" } }],
+});
 
 /** The emulator records no ARNs of documents and policies. */
 function withTeamResource([action, resource, context]: Call): Call {
@@ -34,22 +62,48 @@ describeWithAws("a platform with a team", (aws) => {
   let terraform: AppliedExample["terraform"];
   const resourcesOf = async (wanted: string) => (await terraform.resources()).filter(({ type }) => type === wanted);
 
-  async function storedShare() {
-    const [{ values }] = await resourcesOf("aws_ssm_document");
-    const script = JSON.parse(String(values.content)).mainSteps[0].inputs.runCommand.join("\n");
-    return JSON.parse(script.split(/INPUT'?\n/)[1]).share;
+  const cli = (...words: string[]) =>
+    execFileSync("aws", words, { env: withoutMachines(aws().environment()), encoding: "utf8", stdio: "pipe" }).trim();
+  const versions = () =>
+    cli("ssm", "list-document-versions", "--name", DOCUMENT, "--query", "DocumentVersions[].[DocumentVersion]");
+  const policyArn = async () => String((await resourcesOf("aws_iam_policy"))[0].values.arn);
+
+  /** The share in the version that a team gets. */
+  function storedShare() {
+    const content = cli("ssm", "get-document", "--name", DOCUMENT, "--query", "Content");
+    return JSON.parse(
+      JSON.parse(content)
+        .mainSteps[0].inputs.runCommand.join("\n")
+        .split(/INPUT'?\n/)[1],
+    ).share;
+  }
+
+  function write(options: Platform): void {
+    const stack = platform(options);
+    Testing.synth(stack);
+    terraform.write(stack);
+  }
+
+  function attachByHand(arn: string): void {
+    ["role", "user", "group"].forEach((kind) =>
+      cli("iam", `attach-${kind}-policy`, `--${kind}-name`, "by-hand", "--policy-arn", arn),
+    );
   }
 
   beforeAll(async () => {
     ({ terraform } = await AppliedExample.start(
-      { name: "teams", create: () => platform(["/a", "/b"]) },
+      { name: "teams", create: () => platform({ parameterPaths: ["/a", "/b"] }) },
       aws(),
       savedDirectory({}),
     ));
+    ["named", "by-hand"].forEach((name) =>
+      cli("iam", "create-role", "--role-name", name, "--assume-role-policy-document", TRUST),
+    );
+    ["user", "group"].forEach((kind) => cli("iam", `create-${kind}`, `--${kind}-name`, "by-hand"));
   });
 
   test("stores the share in its document, and then has an empty plan", async () => {
-    expect(await storedShare()).toMatchObject({
+    expect(storedShare()).toMatchObject({
       taskRoles: { api: { AWS_CONTAINER_CREDENTIALS_RELATIVE_URI: expect.stringMatching(/^\/arn:.*:role\/mesos-tasks\//) } },
       dockerParameters: expect.arrayContaining([{ key: "log-opt", value: `tag=${STREAM_OF_TASK}` }]),
     });
@@ -77,25 +131,77 @@ describeWithAws("a platform with a team", (aws) => {
     ]);
   });
 
+  test("keeps the team's document if an update of Traefik fails beside a new share", async () => {
+    const folder = savedDirectory({});
+    writeFileSync(`${folder}/aws`, "#!/bin/sh\necho 'the machine is broken' >&2\nexit 1\n", { mode: 0o755 });
+    terraform.variables = { PATH: [folder, process.env.PATH].join(delimiter) };
+    write({ parameterPaths: ["/a"], logLevel: TraefikLogLevel.DEBUG });
+
+    await expect(terraform.apply().finally(() => (terraform.variables = {}))).rejects.toThrow("the machine is broken");
+    expect(storedShare().parameterPrefixes).toEqual(["/a/", "/b/"]);
+  });
+
+  test("keeps the team's document if a new task role fails", async () => {
+    const change = (team: MesosTeam) =>
+      team.addTaskRole("new").addManagedPolicy("Missing", `arn:aws:iam::${ACCOUNT}:policy/missing`);
+    write({ parameterPaths: ["/a"], change });
+
+    await expect(terraform.apply()).rejects.toThrow("NoSuchEntity");
+    expect(Object.keys(storedShare().taskRoles)).toEqual(["api"]);
+  });
+
   test("leaves no version with a former share", async () => {
-    const stack = platform(["/a"]);
-    Testing.synth(stack);
-    terraform.write(stack);
+    write({ parameterPaths: ["/a"] });
     await terraform.apply();
-    const values = { latest_version: "1", content: expect.stringContaining(String.raw`[\"/a/\"]`) };
-    expect(await resourcesOf("aws_ssm_document")).toMatchObject([{ values }]);
+    expect([versions(), storedShare().parameterPrefixes]).toEqual(["2", ["/a/"]]);
+  });
+
+  test("reviews a new program and the roles of pipelines as harmless", async () => {
+    const stack = platform({ parameterPaths: ["/a"], hasPipelines: true });
+    Testing.synth(stack);
+    terraform.writeJson(JSON.parse(JSON.stringify(Synthesized.of(stack).json).replace("Deploys, runs,", "Deploys, starts,")));
+    const review = reviewOf("platform", JSON.parse(await terraform.plan()), undefined);
+    expect([review.resources.map(({ type }) => type), risksOf(review)]).toEqual([
+      expect.arrayContaining(["aws_ssm_document", "aws_iam_role_policy_attachment"]),
+      [],
+    ]);
   });
 
   test("compresses a share that would not fit, and then has an empty plan", async () => {
-    const stack = platform(["/a"], ["api", ...Array.from({ length: 15 }, (_, index) => `worker-${index}`)]);
-    Testing.synth(stack);
-    terraform.write(stack);
+    write({ parameterPaths: ["/a"], taskRoles: ["api", ...Array.from({ length: 39 }, (_, index) => `worker-${index}`)] });
     await terraform.apply();
 
-    const share = JSON.parse(String(gunzipSync(Buffer.from(await storedShare(), "base64"))));
-    expect(Object.keys(share.taskRoles)).toHaveLength(16);
+    const share = JSON.parse(String(gunzipSync(Buffer.from(storedShare(), "base64"))));
+    expect(Object.keys(share.taskRoles)).toHaveLength(40);
     expect(share.taskRoles.api.AWS_CONTAINER_CREDENTIALS_RELATIVE_URI).toMatch(/^\/arn:/);
     expect(await terraform.plannedChanges()).toEqual([]);
+  });
+
+  test("attaches the team's policy to its roles, and keeps other attachments", async () => {
+    const arn = await policyArn();
+    attachByHand(arn);
+    write({ parameterPaths: ["/a"], hasPipelines: true });
+    await terraform.apply();
+
+    const roles = cli("iam", "list-entities-for-policy", "--policy-arn", arn, "--query", "PolicyRoles[].[RoleName]");
+    expect(roles.split("\n").sort()).toEqual(["by-hand", "named", expect.stringMatching(/^terraform-/)]);
+    expect(() => cli("iam", "delete-policy", "--policy-arn", arn)).toThrow("DeleteConflict");
+  });
+
+  test("removes its last team, although the policy was attached by hand", async () => {
+    const arn = await policyArn();
+    write({});
+    await terraform.apply();
+    expect(() => cli("iam", "get-policy", "--policy-arn", arn)).toThrow("NoSuchEntity");
+    expect(versions).toThrow("InvalidDocument");
+  });
+
+  test("leaves no machine after a destroy, although the policy was attached by hand", async () => {
+    write({ parameterPaths: ["/a"], taskRoles: [] });
+    await terraform.apply();
+    attachByHand(await policyArn());
+    await terraform.run("destroy", "-auto-approve");
+    expect([await terraform.resources(), aws().machines()]).toEqual([[], []]);
   });
 
   test("has made only calls that the manual's policies allow", async () => {

@@ -4,7 +4,7 @@ import { PlannedStack, Resource } from "../reading/planned-stack";
 import { Value } from "../reading/values";
 import { always, anyOf, attribute, isForNew, Judgements, leavesWith, Proof } from "./judgement";
 import { trustsItsPools } from "./task-roles";
-import { followsInstances } from "./teams";
+import { followsInstances, grantsTeamPolicy } from "./teams";
 
 /** Whether the resource has one of these IDs beside an instance profile of the library. A user's construct can have such an ID too. */
 function isOfMachines(resource: Resource, stack: PlannedStack, ...ids: readonly string[]): boolean {
@@ -90,7 +90,7 @@ export const PERMISSIONS: Judgements = {
     delete: anyOf(leavesWithRole, isDerivedFromMachines),
   },
   aws_iam_role_policy_attachment: {
-    create: anyOf(isForNew("role"), isGrantOfAws),
+    create: anyOf(isForNew("role"), isGrantOfAws, grantsTeamPolicy),
     delete: anyOf(leavesWithRole, isDerivedFromMachines),
   },
 };

@@ -1,6 +1,6 @@
 import { parseJson } from "../../../parse-json";
 import { Value } from "../reading/values";
-import { always, Judgements, Proof } from "./judgement";
+import { always, each, Judgements, Proof } from "./judgement";
 
 interface Content {
   readonly mainSteps?: ReadonlyArray<{ readonly inputs?: { readonly runCommand?: readonly string[] } }>;
@@ -11,11 +11,10 @@ function shareIn(document: Value): string | undefined {
   return lines?.find((line) => line.startsWith('{"share":'));
 }
 
-/** An upgrade of the library replaces the document for its program. A different share could refuse the team's next release. */
+/** An upgrade of the library changes the document's program. A different share could refuse the team's next release. */
 const keepsShare: Proof = (document) => {
   const { before, after } = document;
-  const hasSameName = before.get("name").text === after.get("name").text;
-  return document.isNamed("team-document") && hasSameName && shareIn(before) !== undefined && shareIn(before) === shareIn(after);
+  return document.isNamed("team-document") && shareIn(before) !== undefined && shareIn(before) === shareIn(after);
 };
 
 /** The policy names the frameworks' instances, so a new instance makes all of it unknown. */
@@ -24,4 +23,10 @@ export const followsInstances: Proof = (policy, stack) =>
   policy.after.get("policy").isUnknown &&
   stack.usedBy(policy, "policy").some(({ type, isCreated }) => type === "aws_instance" && isCreated);
 
-export const TEAMS: Judgements = { aws_ssm_document: { create: always, delete: keepsShare } };
+/** A team's policy denies nothing. */
+export const grantsTeamPolicy: Proof = (attachment) => attachment.isNamed("team-roles");
+
+/** The content, and what Systems Manager derives from it. */
+const CONTENT = ["content", "default_version", "document_version", "hash", "latest_version", "parameter"];
+
+export const TEAMS: Judgements = { aws_ssm_document: { create: always, update: each(CONTENT, keepsShare) } };

@@ -33,6 +33,8 @@ const QUIET_STEPS: ReadonlyArray<readonly [id: string, key: string]> = [
   ["on-demand-base", "GROUP"],
   ["build", "commands"],
   ["cancel", "REGION"],
+  ["old-versions", "version"],
+  ["detach", "POLICY_ARN"],
 ];
 
 function isQuietStep(resource: Resource): boolean {
