@@ -3,29 +3,13 @@
 # runs twice. If STICKY is set, the step waits for a busy machine instead of trying the next one.
 
 place=
-# Sets verdict, as await_probe does.
+# probe CANDIDATE: for try_candidates
 probe() {
-  verdict=
+  INSTANCE=$1
+  case $1 in eni-*) INSTANCE=$(instance_of "$1" 2> /dev/null) || INSTANCE=None ;; esac
   [ "$INSTANCE" != None ] || return 0
   id=$(send "test -e /var/lib/mesos-constructs/health.json || exit; $(taking_place "$place")" 30 2> /dev/null) || return 0
   await_probe
-}
-# Succeeds if a candidate has room. Otherwise, sets answering and busy.
-try_candidates() {
-  answering=
-  busy=
-  for candidate in $candidates; do
-    INSTANCE=$candidate
-    case $candidate in eni-*) INSTANCE=$(instance_of "$candidate" 2> /dev/null) || INSTANCE=None ;; esac
-    probe
-    case $verdict in
-      Success) return 0 ;;
-      Busy) busy=${busy:-$INSTANCE} && [ -z "${STICKY:-}" ] || return 1 ;;
-      Failed) answering=${answering:-$INSTANCE} && echo "mesos-constructs: $candidate is not set up yet" ;;
-      *) echo "mesos-constructs: $candidate does not answer" ;;
-    esac
-  done
-  return 1
 }
 choose_instance() {
   candidates=$INSTANCE

@@ -1,5 +1,29 @@
-# Reads the results of commands from Systems Manager, for steps and for teams. Requires aws-cli.sh, command-progress.sh, and the variables work,
-# INSTANCE, and id, which names the current command.
+# Chooses a machine, and follows a command of Systems Manager, for steps and for teams. Requires aws-cli.sh, command-progress.sh, the functions
+# probe and give_up, and the variables work, INSTANCE, and id, which names the current command.
+
+# AWS has not accepted such a call.
+THROTTLED="\((Throttl|RequestLimitExceeded)"
+# For example, the SSM agent of a new machine takes a while to register, and a new command a moment to appear.
+TRANSIENT="$THROTTLED|\((InvalidInstanceId|InvocationDoesNotExist|Internal|ServiceUnavailable)|(endpoint|proxy) URL"
+
+# repeat_after PATTERN COMMAND...: repeats a call of the AWS CLI after errors that match, and leaves the last error in $work/errors
+repeat_after() {
+  repeated=$1
+  shift
+  tries=60
+  until "$@" 2> "$work/errors"; do
+    tries=$((tries - 1))
+    [ "$tries" -gt 0 ] && grep -qE "$repeated" "$work/errors" || return 1
+    # Steps that were throttled together must not retry together.
+    if [ "$1" = send ]; then cat "$work/errors" >&2 && sleep $((5 + $$ % 3)); else sleep $((2 + $$ % 3)); fi
+    remind_in_step "still waiting for Systems Manager: $(tail -n 1 "$work/errors")"
+  done
+}
+
+# patiently COMMAND...: repeats a call after transient errors and connection failures
+patiently() {
+  repeat_after "$TRANSIENT" "$@" || { cat "$work/errors" >&2 && return 1; }
+}
 
 # Other stacks name a machine by its network interface, which outlives its instances.
 instance_of() {
@@ -12,9 +36,8 @@ invocation() {
   aws_cli ssm get-command-invocation --region "$REGION" --instance-id "$INSTANCE" --command-id "${2:-$id}" --query "$1" --output text
 }
 
-# Sets verdict to Success, Failed, or Busy for a probe, or to nothing if the machine does not answer in 20 seconds.
+# Sets verdict to Success, Failed, or Busy for a probe, unless the machine does not answer in 20 seconds.
 await_probe() {
-  verdict=
   end=$(($(date +%s) + 20))
   while [ "$(date +%s)" -lt "$end" ]; do
     status=$(invocation Status 2> "$work/errors") || status=
@@ -27,6 +50,23 @@ await_probe() {
   done
   # The agent also reports the commands in its queue as in progress.
   [ "$status" != InProgress ] || verdict=Busy
+}
+
+# Succeeds if one of the candidates has room. Otherwise, sets answering and busy. The function probe sets INSTANCE, and calls await_probe.
+try_candidates() {
+  answering=
+  busy=
+  for candidate in $candidates; do
+    verdict=
+    probe "$candidate"
+    case $verdict in
+      Success) return 0 ;;
+      Busy) busy=${busy:-$INSTANCE} && [ -z "${STICKY:-}" ] || return 1 ;;
+      Failed) answering=${answering:-$INSTANCE} && echo "mesos-constructs: $candidate is not set up yet" ;;
+      *) echo "mesos-constructs: $candidate does not answer" ;;
+    esac
+  done
+  return 1
 }
 
 wait_for_room() {
@@ -44,12 +84,38 @@ save_invocation() {
   invocation "$1" > "$work/result"
 }
 
-# read_result COMMAND...: writes the result to a file, and sets status. COMMAND repeats the request after transient errors.
+# Writes the result to a file, and sets status.
 read_result() {
   has_output=yes
   # In some locales, the AWS CLI fails to print the output.
-  "$@" save_invocation "$RESULT" || { has_output= && save_invocation Status 2> /dev/null; } || return 1
+  patiently save_invocation "$RESULT" || { has_output= && save_invocation Status 2> /dev/null; } || return 1
   status=$(head -n 1 "$work/result")
+}
+
+# await_result SECONDS [REMARK]: waits for the end of the command, and sets status. If the variable follows is set, prints its output meanwhile.
+await_result() {
+  sent=$(date +%s)
+  started=
+  ! is_crowded || pause_between_requests 2
+  while :; do
+    assume_role
+    read_result || give_up "Systems Manager did not return the status of the command $id on $INSTANCE"
+    waited=$(($(date +%s) - sent))
+    case $status in
+      Pending | Delayed) ;;
+      InProgress | Cancelling)
+        started=yes
+        [ -z "${ACCEPTED_FILE:-}" ] || : > "$ACCEPTED_FILE"
+        ;;
+      *) return 0 ;;
+    esac
+    [ -n "$started" ] || [ "$waited" -lt 300 ] ||
+      give_up "$INSTANCE has not started the command $id after five minutes; check that the machine and its SSM agent are running"
+    [ "$waited" -lt $(($1 + 120)) ] || give_up "$INSTANCE has not finished the command $id after $1 seconds: $status"
+    remind_in_step "still waiting for the command $id on $INSTANCE: $status${2:-}"
+    pause_between_requests $((waited < 30 ? 2 : 5))
+    [ -z "$follows" ] || [ -z "$started" ] || show_progress $(($(date +%s) - sent))
+  done
 }
 
 # show_output IS_NUMBERED: prints the output in that file. The result of the step does not depend on it.

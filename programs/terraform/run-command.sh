@@ -20,22 +20,6 @@ split -b 60000 "$work/script" "$work/part-"
 parts=/run/mesos-constructs-parts.$(od -An -N8 -tx1 /dev/urandom | tr -d ' \n')
 script_files=/run/mesos-constructs.${parts##*.}
 
-# Errors that are worth a retry. For example, the SSM agent of a new machine takes a while to register, and a new command a moment to appear.
-TRANSIENT_ERRORS="InvalidInstanceId|InvocationDoesNotExist|Throttl|RequestLimitExceeded|Internal|ServiceUnavailable"
-# patiently COMMAND...: repeats a call of the AWS CLI after transient errors and connection failures
-patiently() {
-  tries=60
-  until "$@" 2> "$work/errors"; do
-    tries=$((tries - 1))
-    if [ "$tries" -le 0 ] || ! grep -qE "\(($TRANSIENT_ERRORS)[A-Za-z]*\)|(endpoint|proxy) URL" "$work/errors"; then
-      cat "$work/errors" >&2
-      return 1
-    fi
-    # Steps that were throttled together must not retry together.
-    if [ "$1" = send ]; then cat "$work/errors" >&2 && sleep $((5 + $$ % 3)); else sleep $((2 + $$ % 3)); fi
-    remind_in_step "still waiting for Systems Manager: $(tail -n 1 "$work/errors")"
-  done
-}
 # send SHELL_COMMAND SECONDS
 send() {
   aws_cli ssm send-command --region "$REGION" --instance-ids "$INSTANCE" --document-name AWS-RunShellScript \
@@ -43,6 +27,9 @@ send() {
 }
 send_reader() {
   send "$(reading_lines "$script_files.*.out" "$1")" 30
+}
+give_up() {
+  fail "$1"
 }
 SLEEPING_AGENT="After you repair its role or its route, reboot it, because the SSM agent waits up to an hour before it tries again"
 # run SHELL_COMMAND SECONDS: waits for the end of a command, and sets id and status
@@ -53,28 +40,7 @@ run() {
     fail "Systems Manager did not accept the command for $INSTANCE; $advice"
   }
   id=$(cat "$work/running")
-  sent=$(date +%s)
-  started=
-  ! is_crowded || pause_between_requests 2
-  while :; do
-    assume_role
-    read_result patiently || fail "Systems Manager did not return the status of the command $id on $INSTANCE"
-    waited=$(($(date +%s) - sent))
-    case $status in
-      Pending | Delayed) ;;
-      InProgress | Cancelling)
-        started=yes
-        [ -z "${ACCEPTED_FILE:-}" ] || : > "$ACCEPTED_FILE"
-        ;;
-      *) break ;;
-    esac
-    [ -n "$started" ] || [ "$waited" -lt 300 ] ||
-      fail "$INSTANCE has not started the command $id after five minutes; check that the machine and its SSM agent are running"
-    [ "$waited" -lt $(($2 + 120)) ] || fail "$INSTANCE has not finished the command $id after $2 seconds: $status"
-    remind_in_step "still waiting for the command $id on $INSTANCE: $status"
-    pause_between_requests $((waited < 30 ? 2 : 5))
-    [ -z "$follows" ] || [ -z "$started" ] || show_progress $(($(date +%s) - sent))
-  done
+  await_result "$2"
   : > "$work/running"
 }
 # Whether the current command has the script, and its output appears while it runs.

@@ -33,7 +33,8 @@ describe("a team's request", () => {
     ["is not set up", "*invocation*i-1*) echo Failed"],
     ["is busy", "*invocation*i-1*) echo InProgress"],
   ])("goes to the second machine if the first %s", (_, fault) => {
-    expect(send(fault)).toMatchObject({ status: 0, receivers: ["i-2"], stdout: `${SENDING} to i-2\ndeployed\n` });
+    const stdout = expect.stringMatching(`^(.*eni-1.*\n)?${SENDING} to i-2\ndeployed\n$`);
+    expect(send(fault)).toMatchObject({ status: 0, receivers: ["i-2"], stdout });
   });
 
   test("waits while all machines are busy", () => {
