@@ -19,6 +19,12 @@ export const DELETE_OLD_VERSIONS = program("terraform/aws-cli.sh", "terraform/de
 
 const MAX_DOCUMENT_BYTES = 64_000;
 
+/** A team's script gives up after this time. Systems Manager would still deliver its request hours later, when the team has moved on. */
+const MAX_DELAY_SECONDS = 300;
+
+const TOO_LATE =
+  "mesos-constructs: the request is more than five minutes old, so the machine has refused it. Nothing has changed";
+
 /** A reference is usually the ARN of a role, or shorter. */
 const REFERENCE_LENGTH = 120;
 
@@ -104,7 +110,8 @@ function documentContent(name: string, python: string, share: string): string {
     `own=${shellQuote(name)}.$2 place= numbered=`,
     "case $1 in",
     '  read) eval "$(reading_lines "/run/$own/out" "$3")"; exit ;;',
-    '  run) work=/run/$own place=$PLACES/$own numbered=yes; mkdir -m 700 "$work" || exit 1; eval "$(keeping_place "$place")" ;;',
+    `  run) [ $(($(date +%s) - $3)) -lt ${MAX_DELAY_SECONDS} ] || { echo ${shellQuote(TOO_LATE)} >&2; exit 1; }`,
+    '    work=/run/$own place=$PLACES/$own numbered=yes; mkdir -m 700 "$work" || exit 1; eval "$(keeping_place "$place")" ;;',
     "  *) work=$(mktemp -d) || exit 1 ;;",
     "esac",
     `trap 'rm -rf "$work" $place' EXIT`,
@@ -119,7 +126,8 @@ function documentContent(name: string, python: string, share: string): string {
     "status=$?",
     `eval "$(printing_result '"$work/out"' '"$work/errors"' "$numbered")"`,
     '[ "$status" = 0 ] || exit 1',
-    '[ "$1" != reserve ] || eval "$(taking_place "$PLACES/$own")"',
+    '[ "$1" != reserve ] || (eval "$(taking_place "$PLACES/$own")") || exit 1',
+    'case $1 in reserve | time) echo "time $(date +%s)" ;; esac',
   ];
   return JSON.stringify({
     schemaVersion: "2.2",
@@ -134,9 +142,9 @@ function documentContent(name: string, python: string, share: string): string {
       },
       [STEP_PARAMETER]: {
         type: "String",
-        description: "Names a request, so that its team can read the progress.",
+        description: "Names and dates a request, so that its team can read the progress, and it cannot start late.",
         default: "none",
-        allowedPattern: "^(none|(reserve|run) [0-9a-f]{16}|read [0-9a-f]{16} (0|[1-9][0-9]{0,8}))$",
+        allowedPattern: "^(none|time|reserve [0-9a-f]{16}|(run|read) [0-9a-f]{16} (0|[1-9][0-9]{0,9}))$",
       },
     },
     mainSteps: [

@@ -7,6 +7,7 @@ trap 'rm -rf "$work"' EXIT
 # Names the request's place and its output on the machine. Empty if the platform is too old for that.
 key=$(od -An -N8 -tx1 /dev/urandom | tr -d ' \n')
 probe_step="reserve $key"
+probed=
 
 # send REQUEST STEP: after a lost answer, the AWS CLI's own retries would send the command again
 send() {
@@ -29,6 +30,10 @@ probe() {
   done
   await_probe
   [ -n "$verdict" ] || cat "$work/errors" >&2
+  [ "$verdict" = Success ] && [ -n "$key" ] || return 0
+  # The request has the time of the machine that checks its age, because this computer's clock can be wrong.
+  probed=$(patiently invocation StandardOutputContent | sed -n 's/^time \([0-9]*\)$/\1/p')
+  [ -n "$probed" ] || verdict=
 }
 
 choose_instance() {
@@ -45,7 +50,7 @@ choose_instance() {
       fail "no machine of $FRAMEWORK is available, and nothing has changed; correct any error above, or ask the platform to check the cluster"
     fi
     # A run can keep its place for hours, so the request takes the agent's last worker in the end.
-    [ "$waited" -lt 600 ] || probe_step=none
+    [ "$waited" -lt 600 ] || probe_step=time
     wait_for_room
   done
 }
@@ -53,12 +58,13 @@ choose_instance() {
 # A team cannot cancel a command, because IAM cannot limit that to its own.
 give_up() {
   echo "mesos-constructs: $1" >&2
-  fail "the command can still run; check its result in Systems Manager before you try again"
+  [ -n "$key" ] || fail "the command can still run, even hours later; ask the platform to cancel it before you try again"
+  fail "the command can still run if the machine has already started it; check its result in Systems Manager before you try again"
 }
 
 choose_instance
 echo "mesos-constructs: sending the request to $INSTANCE"
-if ! id=$(repeat_after "$THROTTLED" send "$REQUEST" "run $key"); then
+if ! id=$(repeat_after "$THROTTLED" send "$REQUEST" "run $key $probed"); then
   cat "$work/errors" >&2
   fail "Systems Manager did not confirm the command for $INSTANCE; see the error above"
 fi

@@ -32,8 +32,26 @@ describe("a team", () => {
 
   test("has a document whose step cannot name a path or a command", () => {
     const key = "0123456789abcdef";
-    const accepted = [parameters.step.default, `reserve ${key}`, `run ${key}`, `read ${key} 0`, `read ${key} 120`];
-    const refused = ["", "run", "run *", `run ../${key}`, `run ${key}; id`, `none\nid`, `read ${key}`, `read ${key} 08`];
+    const accepted = [
+      parameters.step.default,
+      "time",
+      `reserve ${key}`,
+      `run ${key} 1800000000`,
+      `read ${key} 0`,
+      `read ${key} 120`,
+    ];
+    const refused = [
+      "",
+      "run",
+      "run *",
+      `run ${key}`,
+      `run ${key} a`,
+      `run ../${key}`,
+      `run ${key}; id`,
+      `none\nid`,
+      `read ${key}`,
+      `read ${key} 08`,
+    ];
     expect([...accepted, ...refused].filter((value) => new RegExp(parameters.step.allowedPattern).test(value))).toEqual(accepted);
   });
 

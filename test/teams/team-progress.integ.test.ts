@@ -80,6 +80,26 @@ test("a team cannot read the progress of a different team, even with its key", (
 test("requests leave a worker of the SSM agent free for their progress", () => {
   inFolder((folder) => {
     const answers = [1, 2, 3, 4, 5].map((number) => runDocument(shop, folder, `reserve ${KEY.slice(1)}${number}`));
-    expect(answers.map(({ status, stdout }) => `${status} ${stdout}`)).toEqual([...Array(4).fill("0 "), "1 Busy\n"]);
+    const withRoom = expect.stringMatching(/^0 time \d+\n$/);
+    expect(answers.map(({ status, stdout }) => `${status} ${stdout}`)).toEqual([...Array(4).fill(withRoom), "1 Busy\n"]);
+  });
+});
+
+describe("a team's document", () => {
+  const script = withProgram(shop, 'print("deployed")');
+
+  test.each([
+    [240, { status: 0, stdout: "1:deployed\n", stderr: "" }],
+    [300, { status: 1, stdout: "", stderr: expect.stringContaining("more than five minutes old") }],
+    [8 * 3600, { status: 1, stdout: "", stderr: expect.stringContaining("Nothing has changed") }],
+  ])("judges a request that arrives %d seconds after its probe", (delay, result) => {
+    inFolder((folder) => {
+      const [, time] = /^time (\d+)$/m.exec(runDocument(script, folder, "time").stdout) ?? [];
+      expect(runDocument(script, folder, `run ${KEY} ${Number(time) - delay}`)).toMatchObject(result);
+    });
+  });
+
+  test("runs a request without a time, as version 0.5.0 sends it", () => {
+    expect(runDocument(script, "/nonexistent", "none")).toMatchObject({ status: 0, stdout: "deployed\n" });
   });
 });

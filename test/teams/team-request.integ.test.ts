@@ -14,6 +14,7 @@ function send(fault: string, framework = "marathon") {
     *send-command*probe*) echo probe ;;
     *send-command*) echo release ;;
     *"--query Status"*) echo Success ;;
+    *"probe --query StandardOutputContent"*) echo time 1800000000 ;;
     *) printf '%s\\n' Success deployed mesos-constructs-standard-error ;;
   esac`;
   const date = 'echo 1234567890123 >> "$dir/clock"; wc -c < "$dir/clock"';
@@ -31,10 +32,15 @@ describe("a team's request", () => {
     ["is stopped", `*send-command*i-1*) ${refuse("InvalidInstanceId")}`],
     ["has lost its power", "*invocation*i-1*) echo Pending"],
     ["is not set up", "*invocation*i-1*) echo Failed"],
+    ["does not tell its time", '*i-1*"--query StandardOutputContent"*) echo'],
     ["is busy", "*invocation*i-1*) echo InProgress"],
   ])("goes to the second machine if the first %s", (_, fault) => {
     const stdout = expect.stringMatching(`^(.*eni-1.*\n)?${SENDING} to i-2\ndeployed\n$`);
     expect(send(fault)).toMatchObject({ status: 0, receivers: ["i-2"], stdout });
+  });
+
+  test("has the machine's time, and not that of the team's computer", () => {
+    expect(send("none) :").calls).toContainEqual(expect.stringMatching(/\["release"\],"step":\["run [0-9a-f]{16} 1800000000"\]/));
   });
 
   test("waits while all machines are busy", () => {

@@ -6,8 +6,9 @@ export const REQUEST_PARAMETER = "request";
 /**
  * The optional parameter that lets a team follow a request, which it names with a random key.
  *
- * - `reserve KEY`: after the request, which is a probe, take a place on the machine, or fail with the output `Busy`
- * - `run KEY`: keep that place during the request, and number the lines of its output
+ * - `reserve KEY`: after the request, which is a probe, take a place on the machine, or fail with the output `Busy`. Then do as `time`
+ * - `time`: after the request, which is a probe, print `time SECONDS` by the machine's clock
+ * - `run KEY SECONDS`: refuse the request if that time is five minutes ago. Otherwise, keep the place, and number the lines of the output
  * - `read KEY COUNT`: ignore the request, and print the lines after the first COUNT of the team's running request
  */
 export const STEP_PARAMETER = "step";

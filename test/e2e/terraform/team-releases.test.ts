@@ -76,7 +76,7 @@ function awsCliWith(document: string): FakeProgram {
         return String(results.push(await run(JSON.parse(option("--parameters")))) - 1);
       default: {
         const result = results[Number(option("--command-id"))];
-        return option("--query") === "Status" ? result[0] : result.join("\n");
+        return { Status: result[0], StandardOutputContent: result[1] }[option("--query")] ?? result.join("\n");
       }
     }
   };
