@@ -1,7 +1,5 @@
 import { Construct } from "constructs";
 import { DataAwsCallerIdentity, DataAwsPartition, IamPolicy, IamRolePolicyAttachment } from "../core/aws";
-import { ConfigurationError } from "../core/errors";
-import { isWholeListToken } from "../core/tokens";
 import { regionOf } from "../nodes/aws/location";
 import { PolicyDetachments } from "../nodes/aws/policy-detachments";
 import { checkValue } from "../settings/check-value";
@@ -60,13 +58,6 @@ export function createTeamPolicy(scope: Construct, props: TeamPolicyProps): IamP
 
 function attachToRoles(scope: Construct, policy: IamPolicy, roles: readonly string[]): void {
   checkValue(scope.node.path, { roles }, ROLE_NAME);
-  if (isWholeListToken(roles)) {
-    throw new ConfigurationError(scope.node.path, {
-      what: "roles must not be a reference to a whole list, because a plan must know the number of attachments",
-      fix: "list each role, such as [role.name]",
-    });
-  }
-
   const attachments = new IamRolePolicyAttachment(scope, "team-roles", { policyArn: policy.arn, role: eachItem("value") });
   // The key of a reference is its expression. With positions as keys, a shorter list would detach roles that stay.
   const byKey = lazyValue((context) =>

@@ -122,7 +122,7 @@ describe("beside the team shop", () => {
     [{ secrets: { parameterPaths: ["/apps"] } }, "secrets must not overlap"],
     [{ secrets: { parameterPaths: ["/mesos"] } }, "must not overlap /mesos/prod"],
     [{ roles: ["arn:aws:iam::123456789012:role/pipeline"] }, "roles[0] must be the name of an IAM role"],
-    [{ roles: Fn.split(",", "a,b") }, "roles must not be a reference to a whole list"],
+    [{ roles: Fn.split(",", "a,b") }, "roles must be a list with a known number of items"],
     [{ ecrRepositories: ["nginx"] }, "the URL of an ECR repository"],
   ])("%j is an error", (props, message) => {
     expect(() => addTeam(`Other${count++}`, props)).toThrow(message);
