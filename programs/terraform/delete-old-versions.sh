@@ -11,7 +11,7 @@ delete_old_versions() {
   # The provider sets the default in a separate call, which it does not repeat after a failure.
   documents update-document-default-version --document-version "$VERSION" > /dev/null
   versions=$(documents list-document-versions --query 'DocumentVersions[].[DocumentVersion]')
-  for version in $versions; do
-    [ "$version" = "$VERSION" ] || documents delete-document --document-version "$version"
+  for each in $versions; do
+    [ "$each" = "$VERSION" ] || documents delete-document --document-version "$each"
   done
 }

@@ -25,7 +25,10 @@ probe() {
   INSTANCE=$(patiently instance_of "$1") && [ "$INSTANCE" != None ] || return 0
   until id=$(repeat_after "$THROTTLED" send "$PROBE" "$probe_step"); do
     # Up to version 0.5.0, the document has no parameter `step`.
-    [ -n "$key" ] && grep -qF "(InvalidParameters)" "$work/errors" || { cat "$work/errors" >&2 && return 0; }
+    if [ -z "$key" ] || ! grep -qF "(InvalidParameters)" "$work/errors"; then
+      cat "$work/errors" >&2
+      return 0
+    fi
     key=
   done
   await_probe
@@ -50,7 +53,7 @@ choose_instance() {
       fail "no machine of $FRAMEWORK is available, and nothing has changed; correct any error above, or ask the platform to check the cluster"
     fi
     # A run can keep its place for hours, so the request takes the agent's last worker in the end.
-    [ "$waited" -lt 600 ] || probe_step=time
+    [ "$waited" -lt 600 ] || probe_step="time"
     wait_for_room
   done
 }
