@@ -73,6 +73,17 @@ describe("a team's request", () => {
     expect(send(fault)).toMatchObject({ status: 1, receivers, stderr: expect.stringContaining(text) });
   });
 
+  test.each([
+    ["0.5.0", ""],
+    ["0.7.1", ',"version":"0.7.1"'],
+  ])("names the platform's version %s after a refusal, and after no other failure", (version, field) => {
+    const failing = (text: string) =>
+      send(`*get-parameter*) echo '{"marathon":"eni-1"${field}}' ;;
+        *invocation*release*) printf '%s\\n' Failed '' mesos-constructs-standard-error '${text}'`).stderr;
+    expect(failing("refused for the team shop: tty is not available")).toContain(`the platform has version ${version} of`);
+    expect(failing("timed out")).not.toContain("the platform has version");
+  });
+
   test("names the platform's option if the team has no Metronome", () => {
     expect(send("none) :", "metronome").stderr).toContain("set jobs in addTeam()");
   });
