@@ -39,6 +39,7 @@ export { InternetGateway } from "@cdktf/provider-aws/lib/internet-gateway";
 export { LaunchTemplate } from "@cdktf/provider-aws/lib/launch-template";
 export { Lb } from "@cdktf/provider-aws/lib/lb";
 export { LbListener } from "@cdktf/provider-aws/lib/lb-listener";
+export { LbListenerCertificate } from "@cdktf/provider-aws/lib/lb-listener-certificate";
 export { LbTargetGroup } from "@cdktf/provider-aws/lib/lb-target-group";
 export { LbTargetGroupAttachment } from "@cdktf/provider-aws/lib/lb-target-group-attachment";
 export { NatGateway } from "@cdktf/provider-aws/lib/nat-gateway";

@@ -8,6 +8,7 @@ const STRINGS: ReadonlyArray<readonly [RegExp, string]> = [
   [/cidr(Block)?s?$/i, "10.20.0.0/16"],
   [/\.(address|addresses|privateIp)$/, "10.20.0.10"],
   [/\.availabilityZones?$/, "eu-west-1a"],
+  [/Alias\.domainName$/, "www.example.com"],
   [/Https\.domainName$/, "apps.example.com"],
   [/\.domainName$/, "mesos.example.internal"],
   [/\.hostname$/, "master-1"],

@@ -25,7 +25,7 @@ export interface MesosTeamOptions {
   readonly hosts?: string[];
 
   /**
-   * Host names for its routes with `internetFacing`, in the same form as `hosts`. Traefik needs `publicHttps`.
+   * Host names for its routes with `internetFacing`, in the same form as `hosts`. Traefik needs `publicHttps`, whose `aliases` you can name here.
    *
    * @default - the team can publish nothing on the internet
    */

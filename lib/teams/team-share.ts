@@ -1,6 +1,7 @@
 import { Construct } from "constructs";
 import { TEAM_NAME } from "../contracts/teams/published";
 import { TeamShare } from "../contracts/teams/share";
+import { checkLater } from "../core/check-later";
 import { ConfigurationError } from "../core/errors";
 import { lastingId } from "../core/lasting-path";
 import { nameFromId } from "../core/names";
@@ -9,7 +10,7 @@ import { LABEL } from "../marathon/applications/routes/route-model";
 import { ecrRepositoryOf } from "../mesos/agents/images/image-repository";
 import { checkValue } from "../settings/check-value";
 import { literal, text } from "../settings/value-types";
-import { checkPublicHost } from "../traefik/network/public-model";
+import { checkPublicHost, missingRecord } from "../traefik/network/public-hosts";
 import { decidesAtRunTime } from "../traefik/routes";
 import { locationOf, resolveAllowedSecrets } from "../workloads/secrets/allowed-secrets";
 import { MesosTeamProps } from "./mesos-team-props";
@@ -37,6 +38,10 @@ export function resolveShare(team: Construct, props: MesosTeamProps): { owned: O
   checkValue(path, { hosts, publicHosts }, HOST);
   checkRepositories(path, props);
   checkTraefik(path, props);
+  const publicHttps = traefik?._model.publicHttps;
+  checkLater(team, () => ({
+    warnings: publicHosts.map((host) => publicHttps && missingRecord(team, publicHttps, host, "a name in publicHosts")),
+  }));
   if (metronome !== undefined && metronome.masters !== marathon.masters) {
     const what = "metronome must have the same masters as marathon";
     throw new ConfigurationError(path, { what, got: metronome.node.path, fix: "create one team for each cluster" });
@@ -91,9 +96,9 @@ function checkTraefik(path: string, { traefik, marathon, hosts = [], publicHosts
     if (model?.publicHttps === undefined) {
       throw error("publicHosts require a traefik with publicHttps", "set publicHttps of Traefik, or use `hosts`", host);
     }
-    const refusal = checkPublicHost(model.publicHttps, host.replace("*", "any"), "publicHosts");
+    const refusal = checkPublicHost(model.publicHttps, host, "publicHosts");
     if (refusal !== undefined) {
-      throw new ConfigurationError(path, { ...refusal, got: host });
+      throw new ConfigurationError(path, refusal);
     }
   }
 }

@@ -10,7 +10,7 @@ import { isVersion2 } from "./daemon/traefik-binary";
 import { definitionWarnings, unusableLabels } from "./labels/label-checks";
 import { Definitions, isEnabled } from "./labels/label-definitions";
 import { hiddenClient, referenceWarnings, usesOf } from "./labels/label-references";
-import { checkPublicHost } from "./network/public-model";
+import { checkPublicHost, isAlias, missingRecord } from "./network/public-hosts";
 import { isWithin } from "./network/traefik-domain";
 import { TraefikModel } from "./traefik-model";
 import { TraefikMarathonOptions } from "./traefik-props";
@@ -39,6 +39,7 @@ export function traefikProxy(
         ? [
             ...definitionWarnings(model, definitions, application),
             ...usesOf(model, application).flatMap((use) => referenceWarnings(model, definitions, use)),
+            ...recordWarnings(model, masters, application),
           ]
         : [],
   };
@@ -118,6 +119,21 @@ export function httpRoutesOf(model: TraefikModel, application: Workload): Array<
 
   const { labels, routes = [{ internetFacing: PUBLIC_LABEL in labels }] } = application;
   return routes.filter(({ internetFacing }) => !internetFacing || model.publicHttps !== undefined);
+}
+
+/** Whether a host leads only to private routes of an application. */
+export function hasPrivateHost(model: TraefikModel, application: Workload, wanted: string): boolean {
+  const { id, routes } = application;
+  if (httpRoutesOf(model, application).every(({ internetFacing }) => internetFacing)) {
+    return false;
+  }
+  if (routes === undefined) {
+    return (isVersion2(model.version) ? hostsIn2 : hostsIn1)(model, application).includes(wanted);
+  }
+  const matching = routes.filter(
+    ({ host, internetFacing }) => (host ?? (internetFacing ? undefined : privateHost(model, id))) === wanted,
+  );
+  return matching.length > 0 && matching.every(({ internetFacing }) => !internetFacing);
 }
 
 /** The label traefik.enable=false, or empty routes, show that the user wants no route. */
@@ -228,7 +244,8 @@ function publicWarnings({ publicHttps, marathon }: TraefikModel, { labels, route
       ? []
       : [{ id: "public-by-label", what, fix: "remove the label, or replace it with routes" }];
   }
-  const hidden = routes.find(({ host, internetFacing }) => !internetFacing && isWithin(host ?? "", publicHttps.domainName));
+  const isPublic = (host = "") => isWithin(host, publicHttps.domainName) || isAlias(publicHttps, host);
+  const hidden = routes.find(({ host, internetFacing }) => !internetFacing && isPublic(host));
   const filtered = lacksTags(marathon, labels) && routes.some(({ internetFacing }) => internetFacing);
   const warnings: Array<WarningDetails | false | undefined> = [
     hidden && {
@@ -244,6 +261,15 @@ function publicWarnings({ publicHttps, marathon }: TraefikModel, { labels, route
     },
   ];
   return warnings.filter((warning) => typeof warning === "object");
+}
+
+function recordWarnings(model: TraefikModel, masters: IMesosMasters, { id, routes = [], subject }: Workload): WarningDetails[] {
+  const { publicHttps } = model;
+  return routes.flatMap(({ internetFacing, property, host = publicHost(model, id) }) =>
+    internetFacing && publicHttps !== undefined && host !== undefined
+      ? (missingRecord(masters, publicHttps, host, `${property}.host of ${subject}`) ?? [])
+      : [],
+  );
 }
 
 function tcpWarnings({ marathon, tcpPorts }: TraefikModel, { labels, tcpRoutes = [], subject }: Workload): WarningDetails[] {

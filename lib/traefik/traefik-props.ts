@@ -96,6 +96,18 @@ export interface TraefikHttps {
   readonly redirectHttp?: boolean;
 }
 
+/** A further public host name of Traefik, such as `www.example.com`. */
+export interface TraefikAlias {
+  /** The complete name, which can be the apex of its zone. A lowercase literal without a wildcard. */
+  readonly domainName: string;
+
+  /**
+   * ID of the public Route 53 zone that contains `domainName`, in the account of the network. It gets an A record for that name, and the
+   * record that validates its certificate. These records must not exist yet.
+   */
+  readonly hostedZoneId: string;
+}
+
 /** HTTPS from the internet, through an Application Load Balancer. Set `hostedZoneId`, `certificateArn`, or both. */
 export interface TraefikPublicHttps {
   /** Public domain of the applications, such as `apps.example.com` for `web.apps.example.com`. A lowercase literal. Private names use `domain`. */
@@ -110,11 +122,19 @@ export interface TraefikPublicHttps {
   readonly hostedZoneId?: string;
 
   /**
-   * ARN of a certificate in ACM, in the region of the network. It must be valid for the hosts of all internet-facing routes.
+   * ARN of a certificate in ACM, in the region of the network. It must be valid for the hosts of all internet-facing routes, except `aliases`.
    *
    * @default - a new certificate for `domainName` and one label below it, validated with a record in `hostedZoneId`
    */
   readonly certificateArn?: string;
+
+  /**
+   * Further names for the `host` of internet-facing routes, and for the `publicHosts` of teams. Each gets a DNS record, and a separate
+   * certificate unless the default certificate covers it. A change of this list restarts nothing. AWS's default quota allows 25 certificates.
+   *
+   * @default - none
+   */
+  readonly aliases?: TraefikAlias[];
 
   /**
    * Time after which the load balancer closes a connection without traffic (`idle_timeout`), in whole seconds up to 4,000. Raise it for quiet

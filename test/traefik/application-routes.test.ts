@@ -157,7 +157,9 @@ describe("an internet-facing route", () => {
   test.each(["a.b.apps.example.com", "example.com", "myapps.example.com"])(
     "cannot have %s with a created certificate",
     (host) => {
-      expect(() => Synthesized.of(published([at("/a", host)]).stack)).toThrow("must be apps.example.com or one label below it");
+      expect(() => Synthesized.of(published([at("/a", host)]).stack)).toThrow(
+        "must be apps.example.com, one label below it, or an alias",
+      );
     },
   );
 

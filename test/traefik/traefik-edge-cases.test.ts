@@ -1,5 +1,6 @@
 import { Duration, OperatingSystem, TraefikDiscoveryProps } from "../../lib";
-import { checkPublicHost, PublicModel } from "../../lib/traefik/network/public-model";
+import { checkPublicHost } from "../../lib/traefik/network/public-hosts";
+import { PublicModel } from "../../lib/traefik/network/public-model";
 import { checkTraefikSettings, entryPointPorts, entryPointsOf } from "../../lib/traefik/traefik-model";
 import { settingsOf } from "../support/formats/unit-file";
 import { casesOf, NO_SECRET, SECRET, testValues } from "../support/inputs/edge-cases";

@@ -12,6 +12,7 @@ interface Domain {
   readonly zoneId: string;
   /** Whether ACM must find a record of the zone in public DNS. */
   readonly needsValidation: boolean;
+  readonly isAlias: boolean;
 }
 
 interface HostedZone {
@@ -36,20 +37,20 @@ export function checkZones(stack: Stack, aws: AwsCli, location: string | undefin
   });
 }
 
-/** An `HttpsEntrance` has its records beside its load balancer. */
+/** An `HttpsEntrance` has its records beside its load balancer, and those of each alias one level deeper. */
 function domainsOf(stack: Stack): Domain[] {
   const records = resourcesOf(stack, "aws_route53_record", machinesProvider(stack));
   const paths = [...records, ...resourcesOf(stack, "aws_lb")].map((each) => metadataOf(each).path);
   return records.flatMap((record) => {
-    const [, entrance] = /^(.*)\/Domain$/.exec(metadataOf(record).path ?? "") ?? [];
-    const needsValidation = paths.includes(`${entrance}/ValidationRecord`);
+    const [, scope, entrance] = /^((.*?)(?:\/Alias [^/]+)?)\/Domain$/.exec(metadataOf(record).path ?? "") ?? [];
+    const needsValidation = paths.includes(`${scope}/ValidationRecord`);
     return paths.some((path) => path?.startsWith(`${entrance}/LoadBalancer/`))
-      ? { name: String(record.name), zoneId: String(record.zone_id), needsValidation }
+      ? { name: String(record.name), zoneId: String(record.zone_id), needsValidation, isAlias: scope !== entrance }
       : [];
   });
 }
 
-async function checkZone({ name, zoneId, needsValidation }: Domain, aws: AwsCli): Promise<Verdict> {
+async function checkZone({ name, zoneId, needsValidation, isAlias }: Domain, aws: AwsCli): Promise<Verdict> {
   if (literal(zoneId) === undefined) {
     return notTried("its hostedZoneId is known only after apply");
   }
@@ -60,7 +61,10 @@ async function checkZone({ name, zoneId, needsValidation }: Domain, aws: AwsCli)
   }
   if (answer.HostedZone.Config?.PrivateZone === true) {
     return needsValidation
-      ? fault(`${zoneId} is a private zone, in which ACM cannot validate the certificate`, `${FIX}, or set certificateArn`)
+      ? fault(
+          `${zoneId} is a private zone, in which ACM cannot validate the certificate`,
+          isAlias ? FIX : `${FIX}, or set certificateArn`,
+        )
       : ok(`${zoneId} is a private zone`);
   }
   return checkDelegation(zone, answer.DelegationSet?.NameServers ?? []);

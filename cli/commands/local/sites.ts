@@ -1,6 +1,7 @@
 // The host names that a local cluster serves itself.
 import { basename } from "node:path";
 import { manifestsOf } from "../../stacks/manifests";
+import { metadataOf, resourcesOf } from "../../stacks/resources";
 import { CROSS_STACK, literal, Stack } from "../../stacks/stacks";
 import { patternOf } from "./machine-pattern";
 import { Block } from "./redirect";
@@ -56,10 +57,11 @@ export function routesOf(stack: Stack, all: readonly Stack[]): Route[] {
   );
 }
 
-/** The public domains of Traefik, and the addresses of Jenkins. */
+/** The public domains and aliases of Traefik, and the addresses of Jenkins. */
 export function sitesOf(stack: Stack): Site[] {
   const [traefik] = publicServersOf(stack);
-  const hosts = traefik === undefined ? [] : publicDomainsOf(stack).flatMap((domain) => [domain, `*.${domain}`]);
+  const domains = publicDomainsOf(stack).flatMap((domain) => [domain, `*.${domain}`]);
+  const hosts = traefik === undefined ? [] : [...domains, ...aliasesOf(stack)];
   return [...hosts.map((host) => ({ host, isHttps: true, ...traefik })), ...jenkinsSitesOf(stack)];
 }
 
@@ -121,7 +123,13 @@ function publicDomainsOf(stack: Stack): string[] {
   return literalUrls(outputsOf(stack).map((output) => output.public_url)).map(({ hostname }) => hostname);
 }
 
-/** With the user's own certificate, the host of a public route can be in any domain. */
+function aliasesOf(stack: Stack): string[] {
+  return resourcesOf(stack, "aws_route53_record")
+    .filter((record) => /\/Public\/Alias [^/]+\/Domain$/.test(metadataOf(record).path ?? ""))
+    .map(({ name }) => String(name));
+}
+
+/** With an alias or the user's own certificate, the host of a public route can be in any domain. */
 function publicHostsOf({ json }: Stack): Set<string> {
   const text = JSON.stringify(json);
   const routers = new Set([...text.matchAll(PUBLIC_ROUTER)].map(([, router]) => router));

@@ -1,6 +1,6 @@
 import { Construct } from "constructs";
 import { checkLater } from "../../core/check-later";
-import { ConfigurationError, ErrorDetails } from "../../core/errors";
+import { ConfigurationError } from "../../core/errors";
 import { Connections } from "../../network/security-groups/connections";
 import { HttpsEntrance } from "../../nodes/https-entrance";
 import { INodes } from "../../nodes/nodes";
@@ -47,22 +47,6 @@ export function createHttpsLoadBalancer(
     healthCheck: { port: model.httpPort, path: HEALTH_PATH },
     description: "load balancer to Jenkins",
   });
-  checkLater(jenkins, () => ({ errors: [takenRecord(entrance)] }));
+  checkLater(jenkins, () => ({ errors: [entrance.takenRecord("https.domainName", https)] }));
   return entrance;
-}
-
-function takenRecord(entrance: HttpsEntrance): ErrorDetails | undefined {
-  const { domainName, hostedZoneId } = entrance.address;
-  const hasSameRecord = ({ address }: HttpsEntrance) =>
-    address.domainName === domainName && address.hostedZoneId === hostedZoneId;
-  const other = entrance.node.root.node
-    .findAll()
-    .find((each) => each !== entrance && each instanceof HttpsEntrance && hasSameRecord(each));
-  return hostedZoneId === undefined || other === undefined
-    ? undefined
-    : {
-        what: `https.domainName must be unique, and ${other.node.scope?.node.path} has the same record`,
-        got: domainName,
-        fix: `use a different name, such as ci.${domainName}`,
-      };
 }

@@ -14,8 +14,14 @@ export interface PublicDomain {
   readonly hasWildcard: boolean;
 }
 
+export interface Certificate {
+  /** Resources that use it wait until ACM has issued the certificate. */
+  readonly arn: string;
+  readonly validationRecord: Route53Record;
+}
+
 /**
- * Creates a certificate for the domain and its wildcard. Resources that use the returned ARN wait until ACM has issued it.
+ * Creates a certificate for the domain and its wildcard.
  *
  * @param earlier the resources that must exist before that wait begins. Called during synthesis
  */
@@ -24,7 +30,7 @@ export function createCertificate(
   domain: PublicDomain,
   earlier: () => readonly TerraformResource[],
   tags?: Record<string, string>,
-): string {
+): Certificate {
   const { domainName, hostedZoneId, hasWildcard } = domain;
   const certificate = new AcmCertificate(scope, "Certificate", {
     domainName,
@@ -49,7 +55,7 @@ export function createCertificate(
     "depends_on",
     lazyValue(() => ownStack().map(terraformAddress)),
   );
-  return validation.certificateArn;
+  return { arn: validation.certificateArn, validationRecord: record };
 }
 
 /** Points the domain and its wildcard to a load balancer. */
@@ -57,10 +63,8 @@ export function createAliasRecords(
   scope: Construct,
   { domainName, hostedZoneId: zoneId, hasWildcard }: PublicDomain,
   target: AliasTarget,
-): void {
+): Route53Record[] {
   const alias = { name: target.dnsName, zoneId: target.zoneId, evaluateTargetHealth: false };
-  new Route53Record(scope, "Domain", { zoneId, name: domainName, type: "A", alias });
-  if (hasWildcard) {
-    new Route53Record(scope, "Wildcard", { zoneId, name: `*.${domainName}`, type: "A", alias });
-  }
+  const create = (id: string, name: string) => new Route53Record(scope, id, { zoneId, name, type: "A", alias });
+  return [create("Domain", domainName), ...(hasWildcard ? [create("Wildcard", `*.${domainName}`)] : [])];
 }

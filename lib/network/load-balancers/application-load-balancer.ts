@@ -50,6 +50,7 @@ export class ApplicationLoadBalancer extends Construct implements IConnectable {
   /** Its dimension in CloudWatch. */
   public readonly arnSuffix: string;
   public readonly targetGroupArn: string;
+  public readonly httpsListenerArn: string;
 
   public constructor(scope: Construct, id: string, props: ApplicationLoadBalancerProps) {
     super(scope, id);
@@ -94,14 +95,14 @@ export class ApplicationLoadBalancer extends Construct implements IConnectable {
       tags,
     }).arn;
 
-    new LbListener(this, "Https", {
+    this.httpsListenerArn = new LbListener(this, "Https", {
       loadBalancerArn: balancer.arn,
       port: 443,
       protocol: "HTTPS",
       sslPolicy: TLS_POLICY,
       certificateArn: props.certificateArn,
       defaultAction: [{ type: "forward", targetGroupArn: this.targetGroupArn }],
-    });
+    }).arn;
 
     new LbListener(this, "Http", {
       loadBalancerArn: balancer.arn,

@@ -8,6 +8,8 @@ export interface HttpsAddress {
   readonly domainName: string;
   readonly hostedZoneId?: string;
   readonly certificateArn?: string;
+  /** Further names with records. */
+  readonly aliases?: readonly HttpsAddress[];
 }
 
 /** Names of applications add up to 64 of the 253 characters of a name. */
@@ -30,21 +32,32 @@ const MAX_CERTIFIED_LENGTH = 64;
  */
 export function checkHttpsAddress(path: string, property: string, address: HttpsAddress, example: string): void {
   const { domainName, hostedZoneId, certificateArn } = address;
-  const domain = literal(text(DOMAIN, "a lowercase public domain, without a wildcard", example));
-  checkValue(path, { [`${property}.domainName`]: domainName }, domain);
-  checkValue(path, { [`${property}.hostedZoneId`]: hostedZoneId }, ZONE_ID);
-  checkValue(path, { [`${property}.certificateArn`]: certificateArn }, CERTIFICATE);
+  checkHttpsForm(path, property, address, example);
   if (hostedZoneId === undefined && certificateArn === undefined) {
     throw new ConfigurationError(path, {
       what: `${property} requires hostedZoneId or certificateArn`,
       fix: `set hostedZoneId to the public Route 53 zone of ${domainName}, or certificateArn if your DNS is elsewhere`,
     });
   }
-  if (certificateArn === undefined && domainName.length > MAX_CERTIFIED_LENGTH) {
+  if (certificateArn === undefined) {
+    checkCertifiedLength(path, property, domainName, "use a shorter domain, or set certificateArn");
+  }
+}
+
+export function checkHttpsForm(path: string, property: string, address: HttpsAddress, example: string): void {
+  const { domainName, hostedZoneId, certificateArn } = address;
+  const domain = literal(text(DOMAIN, "a lowercase public domain, without a wildcard", example));
+  checkValue(path, { [`${property}.domainName`]: domainName }, domain);
+  checkValue(path, { [`${property}.hostedZoneId`]: hostedZoneId }, ZONE_ID);
+  checkValue(path, { [`${property}.certificateArn`]: certificateArn }, CERTIFICATE);
+}
+
+export function checkCertifiedLength(path: string, property: string, domainName: string, fix: string): void {
+  if (domainName.length > MAX_CERTIFIED_LENGTH) {
     throw new ConfigurationError(path, {
       what: `${property}.domainName must have at most ${MAX_CERTIFIED_LENGTH} characters for a new certificate`,
       got: domainName,
-      fix: "use a shorter domain, or set certificateArn",
+      fix,
     });
   }
 }

@@ -1,5 +1,6 @@
 import { Construct } from "constructs";
 import { HttpsEntrance, HttpsEntranceProps } from "../../nodes/https-entrance";
+import { addAliases } from "./public-aliases";
 import { PublicModel } from "./public-model";
 
 export interface PublicEntranceProps extends Pick<HttpsEntranceProps, "network" | "nodes" | "machines"> {
@@ -21,5 +22,6 @@ export class PublicEntrance extends HttpsEntrance {
       healthCheck: { port: model.healthPort, path: "/ping" },
       description: "public load balancer to Traefik",
     });
+    addAliases(this, model);
   }
 }

@@ -51,6 +51,15 @@ test("accepts a private zone with the user's certificate", async () => {
   expect(await check(zone(undefined, true), own)).toMatch(/^ok/);
 });
 
+test("checks the zone of each alias, which has no certificateArn", async () => {
+  const certificateArn = "arn:aws:acm:eu-west-1:123456789012:certificate/1";
+  const aliases = ["example.shop", "www.example.org"].map((domainName) => ({ domainName, hostedZoneId: "ZCOMPANY" }));
+  const checked = asCommandsRead(published([], { publicHttps: { ...publicHttps, certificateArn, aliases } }).stack);
+  const lines = (await check(zone(), checked)).split("\n").sort();
+
+  expect(lines).toEqual([/^fault: ZCOMPANY .* does not contain/, /^ok/, /^ok/].map((line) => expect.stringMatching(line)));
+});
+
 test("tells other name servers, none, and no answer apart", async () => {
   resolveNs.mockResolvedValue(["a.test", "c.test"]);
   expect(await check(zone())).toMatch(/^warning: DNS has the name servers a.test, c.test/);

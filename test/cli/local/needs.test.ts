@@ -90,7 +90,8 @@ describe("a cluster with a team and a TCP route", () => {
 test("knows the cluster's other names, and the servers of software among them", () => {
   const stacks = synthesized((stack) => {
     const certificateArn = "arn:aws:acm:eu-west-1:123456789012:certificate/12345678-1234-1234-1234-123456789012";
-    const traefik = { publicHttps: { domainName: "example.com", certificateArn } };
+    const aliases = [{ domainName: "www.example.net", hostedZoneId: "ZCOMPANY" }];
+    const traefik = { publicHttps: { domainName: "example.com", certificateArn, aliases } };
     const cluster = new mesos.MesosCluster(stack, "Cluster", { name: "prod", traefik });
     const routes = [{ internetFacing: true, host: "shop.example.org" }, { host: "admin.example.org" }];
     cluster.addApplication("Shop", { image: "registry.example.com:5000/shop:1", port: 80, routes });
@@ -106,8 +107,10 @@ test("knows the cluster's other names, and the servers of software among them", 
     sites: [
       { host: "example.com", ...traefik },
       { host: "*.example.com", ...traefik },
+      { host: "www.example.net", ...traefik },
       { host: "ci.example.org", pattern: expect.stringContaining("jenkins"), hasTls: true, isHttps: true },
     ],
+    standIns: { zones: { ZCOMPANY: "net" } },
     softwareHosts: ["files.example.com", "registry.example.com"],
   });
 });

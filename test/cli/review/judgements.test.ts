@@ -101,6 +101,8 @@ test.each<[address: string, before: object | null, after: object | null, isUnkno
   ["aws_vpc_endpoint.own", null, { vpc_endpoint_type: "Gateway", route_table_ids: ["rtb-1"] }, true],
   ["aws_vpc_endpoint.own", null, { vpc_endpoint_type: "Gateway", route_table_ids: [] }, false],
   ["aws_lb_listener.own", { certificate_arn: "a" }, { certificate_arn: "b" }, true],
+  ["aws_lb_listener_certificate.own", null, { certificate_arn: "a" }, false],
+  ["aws_lb_listener_certificate.own", { certificate_arn: "a" }, null, true],
   ["aws_s3_bucket_policy.own", null, { bucket: "mesos-files-1" }, true],
   ["aws_s3_object.own", { bucket: "mesos-files-1" }, null, true],
   ["aws_ebs_volume.own", { tags: { "mesos-constructs:backup": "daily" } }, { tags: {} }, true],

@@ -47,10 +47,8 @@ function platformJson(): { resource: Blocks; data: Blocks } {
   new mesos.MachineContent(stack, "Content", { nodes: pool.nodes, files });
   mesos.NodeRole.of(pool.nodes).addManagedPolicy("own", "arn:aws:iam::aws:policy/CloudWatchAgentServerPolicy");
   const marathon = new mesos.MarathonService(stack, "Marathon", { masters });
-  const publicHttps = {
-    domainName: "apps.example.com",
-    hostedZoneId: new Route53Zone(stack, "Zone", { name: "example.com" }).zoneId,
-  };
+  const hostedZoneId = new Route53Zone(stack, "Zone", { name: "example.com" }).zoneId;
+  const publicHttps = { domainName: "apps.example.com", hostedZoneId, aliases: [{ domainName: "example.com", hostedZoneId }] };
   new mesos.TraefikDiscovery(stack, "Traefik", { marathon, size: 1, publicHttps });
   const alarms = { alarmActions: ["arn:aws:sns:eu-west-1:123456789012:on-call"], dashboard: true };
   new mesos.MesosMetrics(stack, "Metrics", { masters, destinations: [mesos.MetricsDestination.cloudWatch()], alarms });

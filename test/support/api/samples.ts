@@ -65,6 +65,8 @@ export const SAMPLES: Readonly<Record<string, string | number | undefined>> = {
   "MarathonPluginJar.url": "https://files.example.com/plugin.jar",
   "MarathonReadinessCheck.portName": "default",
   "MesosModuleArchive.path": "lib/libsample.so",
+  "TraefikAlias.domainName": "www.example.com",
+  "TraefikAlias.hostedZoneId": "Z0123456789",
   "TraefikPublicHttps.domainName": "apps.example.com",
   "TelegrafArchive.version": "1.39.3",
   "JavaArchiveProps.version": 17,

@@ -79,7 +79,7 @@ export const NETWORK: Judgements = {
     delete: anyOf(leavesWith("name", "aws_instance", fqdnOf), leavesWith("records", "aws_instance", fqdnOf)),
   },
   aws_lb: { create: always, update: { idle_timeout: always, subnets: onlyAdds("subnets") } },
-  aws_lb_listener: { create: always },
+  ...separate("aws_lb_listener", "aws_lb_listener_certificate"),
   aws_lb_target_group: { create: always, update: each(["deregistration_delay", ...HEALTH_TIMING, ...DRAINING], always) },
   aws_lb_target_group_attachment: { create: always, delete: leavesWith("target_id", "aws_instance", attribute("private_ip")) },
   // AWS refuses to delete a certificate that is in use.

@@ -20,7 +20,7 @@ export interface Proxy {
   checkPublicHost(host: string, subject: string): ErrorDetails | undefined;
   /** The addresses of an application, and why requests would fail. */
   serve(application: Workload): Served;
-  /** Why requests would fail because of the names in the labels of all applications. */
+  /** Why requests would fail because of names that the whole app defines: those in labels, and those of DNS records. */
   checkNames(application: Workload): WarningDetails[];
 }
 

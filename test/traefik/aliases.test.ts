@@ -1,0 +1,163 @@
+import { Route53Record } from "@cdktf/provider-aws/lib/route53-record";
+import { MesosCluster, SynthesizedCluster, TraefikAlias, TraefikPublicHttps } from "../../lib";
+import { allWarnings, newStack, Synthesized, warningsWithId } from "../support/cluster";
+import { PUBLIC_HTTPS, published } from "./published";
+
+const certificateArn = "arn:aws:acm:eu-west-1:123456789012:certificate/1";
+const alias = (domainName: string): TraefikAlias => ({ domainName, hostedZoneId: "ZCOMPANY" });
+const httpsWith = (names: readonly string[], more: Partial<TraefikPublicHttps> = {}) => ({
+  ...PUBLIC_HTTPS,
+  aliases: names.map(alias),
+  ...more,
+});
+
+function cluster(publicHttps: TraefikPublicHttps) {
+  const stack = newStack();
+  const alarmActions = ["arn:aws:sns:eu-west-1:123456789012:on-call"];
+  return { stack, cluster: new MesosCluster(stack, "Cluster", { name: "prod", alarmActions, traefik: { publicHttps } }) };
+}
+
+function publishing(host: string | undefined, publicHttps: TraefikPublicHttps) {
+  return published([{ id: "/shop", routes: [{ host, internetFacing: true }] }], { publicHttps }).stack;
+}
+
+describe("an alias", () => {
+  test("is the only change of a cluster, in any order of the list", () => {
+    const jsonWith = (...names: string[]) => ({ ...Synthesized.of(cluster(httpsWith(names)).stack).json, "//": undefined });
+    const both = jsonWith("www.example.com", "example.com");
+    const withoutApex = JSON.parse(JSON.stringify(both), (_, value) =>
+      value?.["//"]?.metadata?.path?.includes("/Alias example.com/") ? undefined : value,
+    );
+
+    expect(jsonWith("example.com", "www.example.com")).toEqual(both);
+    expect(withoutApex).not.toEqual(both);
+    expect(withoutApex).toEqual(jsonWith("www.example.com"));
+  });
+
+  test("serves a route and a team without warnings, and snapshots show it", () => {
+    const { stack, cluster: prod } = cluster(httpsWith(["www.example.com", "example.com"]));
+    prod.addApplication("Web", { image: "web:1.5", port: 8000, routes: [{ host: "www.example.com", internetFacing: true }] });
+    prod.addTeam("Shop", { publicHosts: ["example.com"] });
+
+    expect(allWarnings(stack).filter((text) => !text.includes("taskLogs"))).toEqual([]);
+    expect(SynthesizedCluster.fromStack(stack).compactText).toContain("Alias example.com/Listener (aws_lb_listener_certificate)");
+  });
+
+  test("claims only its name, and resolves only after the load balancer has its certificate", () => {
+    const synthesized = Synthesized.of(publishing("example.com", httpsWith(["example.com"])));
+    const resource = (type: string, id: string) => synthesized.resource(type, `Traefik/Public/Alias example.com/${id}`);
+
+    expect(resource("aws_acm_certificate", "Certificate").domain_name).toBe("example.com");
+    expect(resource("aws_acm_certificate", "Certificate").subject_alternative_names).toBeUndefined();
+    expect(resource("aws_lb_listener_certificate", "Listener").certificate_arn).toMatch(/validation\.\w+Aliasexamplecom/);
+    expect(resource("aws_route53_record", "Domain")).toMatchObject({
+      name: "example.com",
+      type: "A",
+      zone_id: "ZCOMPANY",
+      depends_on: [expect.stringMatching(/^aws_lb_listener_certificate\./)],
+    });
+  });
+
+  test("below the wildcard gets its record first, and a certificate only if it needs one", () => {
+    const synthesized = Synthesized.of(publishing(undefined, httpsWith(["www.shop.apps.example.com", "shop.apps.example.com"])));
+    const record = (id: string) =>
+      synthesized.resource("aws_route53_record", `Traefik/Public/Alias www.shop.apps.example.com/${id}`);
+    const certified = Object.values(synthesized.resources("aws_acm_certificate")).map((each) => each.domain_name);
+
+    expect(certified.sort()).toEqual(["apps.example.com", "www.shop.apps.example.com"]);
+    expect(record("Domain").depends_on).toEqual([expect.stringMatching(/Aliasshopappsexamplecom_Domain/)]);
+    expect(record("ValidationRecord").depends_on).toEqual([expect.stringMatching(/Aliaswwwshopappsexamplecom_Domain/)]);
+  });
+
+  test("gets a certificate beside yours, whose names are unknown", () => {
+    const stack = publishing(undefined, httpsWith(["shop.apps.example.com"], { certificateArn }));
+    expect(Object.values(Synthesized.of(stack).resources("aws_acm_certificate"))).toMatchObject([
+      { domain_name: "shop.apps.example.com" },
+    ]);
+  });
+
+  test.each<[object[], string]>([
+    [[alias("WWW.example.com")], "aliases[0].domainName must be a lowercase public domain"],
+    [[alias("*.example.com")], "without a wildcard"],
+    [[alias("www.example.com.")], "such as www.example.com"],
+    [[alias("www.example.com"), alias("www.example.com")], "aliases[1].domainName must differ"],
+    [[alias("apps.example.com")], "remove this alias"],
+    [[alias(`${"a".repeat(60)}.example.com`)], "at most 64 characters"],
+    [[alias("shop.marathon")], "aliases[0].domainName must not be in the private domain marathon"],
+    [[{ domainName: "www.example.com", hostedZoneId: "example.com" }], "aliases[0].hostedZoneId must be the ID"],
+    [[{ domainName: "www.example.com" }], "aliases[0].hostedZoneId is required"],
+  ])("cannot be %j", (aliases, message) => {
+    expect(() => published([], { publicHttps: { ...PUBLIC_HTTPS, aliases: aliases as TraefikAlias[] } })).toThrow(message);
+  });
+
+  test("cannot have the record of Jenkins", () => {
+    const { stack, cluster: prod } = cluster(httpsWith(["ci.example.com"]));
+    prod.addJenkins("Jenkins", { https: { ...alias("ci.example.com"), clientCidrs: ["10.0.0.0/8"] } });
+    expect(() => Synthesized.of(stack)).toThrow("aliases must be unique, and test/Cluster/Jenkins has the same record");
+  });
+
+  test.each([
+    [25, 0],
+    [26, 1],
+  ])("that is number %i gets %i warnings about the quota", (count, warnings) => {
+    const names = Array.from({ length: count }, (_, index) => `shop${index}.example.com`);
+    const stack = publishing(undefined, httpsWith([...names, "covered.apps.example.com"]));
+    expect(warningsWithId(stack, "certificate-quota")).toHaveLength(warnings);
+  });
+
+  test("is no host for a private route", () => {
+    const { stack } = published([{ id: "/shop", routes: [{ host: "example.com" }] }], {
+      publicHttps: httpsWith(["example.com"]),
+    });
+    expect(warningsWithId(stack, "private-route-with-public-name")).toHaveLength(1);
+  });
+});
+
+describe("a public host", () => {
+  const missing = (stack: ReturnType<typeof newStack>) => warningsWithId(stack, "public-host-without-record");
+
+  test("without a certificate gets the advice to add an alias", () => {
+    const advice = 'add { domainName: "www.example.com", hostedZoneId } to publicHttps.aliases';
+    const { cluster: prod } = cluster(httpsWith(["example.com", "any.example.com"]));
+
+    expect(() => Synthesized.of(publishing("www.example.com", httpsWith(["example.com"])))).toThrow(advice);
+    expect(() => prod.addTeam("Shop", { publicHosts: ["www.example.com"] })).toThrow(advice);
+    expect(() => prod.addTeam("Blog", { publicHosts: ["*.example.com"] })).toThrow(
+      "list each name here and in publicHttps.aliases",
+    );
+  });
+
+  test.each<[string, number, Partial<TraefikPublicHttps>]>([
+    ["www.example.com", 1, {}],
+    ["www.example.com", 1, { hostedZoneId: undefined }],
+    ["www.example.com", 0, { aliases: [alias("www.example.com")] }],
+    ["a.b.apps.example.com", 0, {}],
+    ["shop.apps.example.com", 0, { hostedZoneId: undefined }],
+  ])("%s with your certificate gets %i warnings about its record with %j", (host, count, more) => {
+    expect(missing(publishing(host, httpsWith([], { certificateArn, ...more })))).toHaveLength(count);
+  });
+
+  test.each([
+    ["www.example.com.", 0],
+    ["www", 0],
+    ["*.example.com", 0],
+    ["example.com", 1],
+  ])("beside your record %s gets %i warnings", (name, count) => {
+    const stack = publishing("www.example.com", httpsWith([], { certificateArn }));
+    new Route53Record(stack, "Own", { zoneId: "ZCOMPANY", name, type: "CNAME", ttl: 60, records: ["cdn.example.net"] });
+    expect(missing(stack)).toHaveLength(count);
+  });
+
+  test("gets a warning if an alias below it hides it from the wildcard", () => {
+    expect(missing(publishing(undefined, httpsWith(["www.blog.apps.example.com"])))).toEqual([]);
+    expect(missing(publishing(undefined, httpsWith(["www.shop.apps.example.com"])))).toEqual([
+      expect.stringMatching(/the alias www.shop.apps.example.com hides it .*got "shop.apps.example.com"; add/),
+    ]);
+  });
+
+  test("of a team gets the warning too", () => {
+    const { stack, cluster: prod } = cluster(httpsWith([], { certificateArn }));
+    prod.addTeam("Shop", { publicHosts: ["www.example.com", "*.shop.apps.example.com"] });
+    expect(missing(stack)).toEqual([expect.stringContaining('publicHosts has no DNS record in this app, got "www.example.com"')]);
+  });
+});
