@@ -4,6 +4,7 @@ import { Warnings } from "../core/warnings";
 import { JenkinsMesos } from "../jenkins";
 import { MarathonApplication, MarathonService } from "../marathon";
 import { ClusterSecurity, MesosAgentPool, MesosAgentPoolOptions, MesosMasters } from "../mesos";
+import { warnAboutSingleAgent } from "../mesos/agents/single-agent";
 import { MetronomeJob, MetronomeService } from "../metronome";
 import { MesosMetrics, MetricsDestination } from "../monitoring";
 import { ClusterNetwork, IClusterNetwork } from "../network";
@@ -95,6 +96,9 @@ export class MesosCluster extends Construct implements IMesosCluster {
     // The cluster has chosen these settings for its parts, unless the user has turned them off.
     Warnings.of(this.masters).acknowledge("missing-protections");
     this.agents = this.addAgentPool("Agents", this.props.agents);
+    if (this.props.trial !== true) {
+      warnAboutSingleAgent(this.agents);
+    }
 
     this.marathon = this.createMarathon();
     this.traefik = this.createTraefik();

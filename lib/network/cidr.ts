@@ -52,6 +52,12 @@ export function overlap(one: Address4, other: Address4): boolean {
   return one.isInSubnet(other) || other.isInSubnet(one);
 }
 
+/** Whether two lists of blocks can have addresses in common, as they can with a Terraform reference. */
+export function overlapsAny(blocks: readonly string[], others: readonly string[]): boolean {
+  const [left, right] = [blocks.map(parse), others.map(parse)];
+  return left.some((one) => right.some((other) => one === undefined || other === undefined || overlap(one, other)));
+}
+
 function parse(text: string): Address4 | undefined {
   try {
     return new Address4(text);

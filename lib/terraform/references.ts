@@ -1,6 +1,6 @@
-import { IConstruct } from "constructs";
-import { TerraformStack } from "../core/terraform";
-import { TOKEN } from "../core/tokens";
+import { Construct, IConstruct } from "constructs";
+import { TerraformDataSource, TerraformResource, TerraformStack, Tokenization } from "../core/terraform";
+import { ANY_TOKEN, TOKEN } from "../core/tokens";
 import { valueOf } from "./template-text";
 
 /** A plain reference to an attribute or a variable. cdktf does not export its class. */
@@ -31,4 +31,31 @@ export function canShare(text: string, owner: IConstruct, user: IConstruct): boo
   const isReachable = (origin?: TerraformStack) => origin !== undefined && (origin === stack || stack.dependsOn(origin));
   const references = text.match(TOKEN) ?? [];
   return isReachable(TerraformStack.of(owner)) || references.every((token) => isReachable(referenceOf(token)?.originStack));
+}
+
+/** The references in a value, including the arguments of functions such as `Fn.join()`. What a lazy value will produce stays unknown. */
+export function referencesIn(value: unknown): Reference[] {
+  if (typeof value === "string") {
+    return (value.match(ANY_TOKEN) ?? []).flatMap((token) =>
+      referencesIn(Tokenization.reverse(token.startsWith("#") ? [token] : token)),
+    );
+  }
+  if (typeof value !== "object" || value === null || Construct.isConstruct(value)) {
+    return [];
+  }
+  // cdktf keeps the arguments of an expression in `value`, and the reference to a block in `fqn`.
+  const { identifier, originStack, value: inner, fqn } = value as Partial<Reference> & Partial<Record<"value" | "fqn", unknown>>;
+  if (typeof identifier === "string" && originStack !== undefined) {
+    return [{ identifier, originStack }];
+  }
+  return (Tokenization.isResolvable(value) ? [inner, fqn] : Object.values(value)).flatMap(referencesIn);
+}
+
+/** The resource or the data source that a reference reads. */
+export function elementOf({ identifier, originStack }: Reference): TerraformResource | TerraformDataSource | undefined {
+  const [type, name] = identifier.replace(/^data\./, "").split(".");
+  return originStack.node
+    .findAll()
+    .filter((each) => TerraformResource.isTerraformResource(each) || each instanceof TerraformDataSource)
+    .find((each) => each.terraformResourceType === type && each.friendlyUniqueId === name);
 }

@@ -16,6 +16,7 @@ import { POD_CATALOGUE } from "../pods/pod-catalogue";
 import { dataWarnings } from "../volumes/data-warnings";
 import { comparison } from "./application-catalogue";
 import { ApplicationModel } from "./application-model";
+import { autoscalerWarning } from "./autoscaler-warning";
 import { definitionInput, DefinitionKind, inOrderOfIds, NOUNS } from "./definition-input";
 import { hasForeignFirewall } from "./foreign-firewall";
 import { checkWorkload, requirementsWithRoles } from "./placement/workload-checks";
@@ -52,7 +53,7 @@ export interface MarathonDeploymentOptions {
   readonly rollback?: boolean;
 
   /**
-   * Whether an autoscaler or an operator sets the number of instances. `instances` then counts only when the application or the pod is created.
+   * Whether your own autoscaler or an operator sets the number of instances. `instances` then counts only when the application or the pod is created.
    * Deployments keep the current number, and `drift` ignores it. For a group or a file, this is the default of all its applications.
    *
    * @default false - each deployment sets the number to `instances`
@@ -171,6 +172,7 @@ export function deploy(
   };
   const rules = kind === "pods" ? POD_CATALOGUE.comparison(version) : comparison(version, api.servicePorts);
   const scaled = parts.filter((part) => part.autoscaled ?? autoscaled).map((part) => part.id);
+  checkLater(scope, () => ({ warnings: [autoscalerWarning(scaled, api.routing.applications)] }));
 
   // Traefik does not read pods.
   const addresses = () =>

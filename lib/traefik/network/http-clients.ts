@@ -11,13 +11,16 @@ import { ConnectionRule } from "../../network/security-groups/connection-rule";
 import { Connections } from "../../network/security-groups/connections";
 import { Port } from "../../network/security-groups/port";
 import { covers, portsOf } from "../../network/security-groups/port-ranges";
-import { decidesAtRunTime, httpRoutesOf } from "../routes";
+import { INodes } from "../../nodes/nodes";
+import { PrivateProxies } from "../../workloads/addresses/private-proxies";
+import { decidesAtRunTime, hasPrivateHost, httpRoutesOf } from "../routes";
 import { entryPointPorts, TraefikModel } from "../traefik-model";
 import { canRun } from "./tcp-clients";
 
 export interface HttpClientsProps {
   readonly model: TraefikModel;
   readonly marathon: IMarathonService;
+  readonly nodes: INodes;
   /** Where clients connect to. */
   readonly entrance: Connections;
   /** Whether the user's security groups or firewalls can have rules that this app does not know. */
@@ -45,6 +48,9 @@ export class HttpClients {
     });
 
     checkLater(traefik, () => ({ warnings: props.hasUnknownRules ? [] : [this.unconnectedCaller() ?? this.withoutClients()] }));
+    if (!props.hasUnknownRules && !decidesAtRunTime(props.model)) {
+      this.describeToClients();
+    }
   }
 
   /** Connects an application to its dependencies, and earlier applications to it. */
@@ -57,6 +63,17 @@ export class HttpClients {
       this.callers.add(caller);
       this.connect(caller);
     }
+  }
+
+  private describeToClients(): void {
+    const { model, marathon, nodes, entrance } = this.props;
+    const applications = marathon._api?.routing.applications ?? [];
+    PrivateProxies.of(marathon.masters).all.push({
+      nodes,
+      group: entrance.securityGroupId,
+      ports: entryPointPorts(model),
+      applicationsAt: (host) => applications.filter((each) => hasPrivateHost(model, each, host)).map(({ id }) => id),
+    });
   }
 
   private hasPrivateRoute(application: Workload): boolean {

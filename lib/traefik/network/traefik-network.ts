@@ -116,7 +116,7 @@ export function becomeProxyOfApplications(
   const { aws, hasUserSecurityGroups } = nodes._machines;
   const hasOwnGroups = securityGroupId !== undefined || hasUserSecurityGroups;
   const hasUnknownRules = aws === undefined || (hasOwnGroups && loadBalancer !== true);
-  const http = new HttpClients(traefik, { model, marathon, entrance, hasUnknownRules, clientCidrs });
+  const http = new HttpClients(traefik, { model, marathon, nodes, entrance, hasUnknownRules, clientCidrs });
 
   const proxy = traefikProxy(model, marathon.masters, definitions, {
     tcp,

@@ -69,6 +69,13 @@ export class DefinitionEditor {
     return this.read(["cmd"]) as string | undefined;
   }
 
+  /** The commands, the arguments, and the values of the variables, in which a task can get addresses. */
+  public get texts(): string[] {
+    const commands = [["cmd"], ["args"], ["run", "cmd"], ["run", "args"]].map((place) => this.read(place));
+    const ofPod = this.podContainers.flatMap(({ exec }) => Object.values((exec as JsonObject | undefined)?.command ?? {}));
+    return [...commands, ...ofPod, ...this.variables.map(([, value]) => value)].flat().filter((each) => typeof each === "string");
+  }
+
   public get dockerParameters(): JsonObject[] {
     const { parameters: place } = this.layout;
     return ((place && this.read(place)) ?? []) as JsonObject[];

@@ -1,0 +1,44 @@
+import { TerraformDataSource, TerraformResource } from "../../core/terraform";
+import { isListToken, isNumberToken } from "../../core/tokens";
+import { elementOf, referencesIn } from "../../terraform/references";
+import { Server } from "./app-rules";
+
+/** A database or a cache of AWS. */
+export interface Database extends Server {
+  /** Its construct path, or its host name. */
+  readonly name: string;
+}
+
+const TYPES =
+  "db_instance|db_proxy(_endpoint)?|(rds|docdb|neptune)_cluster(_instance|_endpoint)?|redshift_cluster|elasticache_(cluster|replication_group|serverless_cache)|memorydb_cluster";
+const ADDRESS = new RegExp(
+  String.raw`^(data\.)?aws_(${TYPES})\.[\w-]+\.(\w*(address|endpoint)|dns_name|cache_nodes)\b(?!.*\.port$)`,
+);
+const HOST_NAME = /(?:[\w-]+\.){2,}(?:rds|cache|docdb|redshift)\.amazonaws\.com/g;
+
+const DEFAULT_PORTS: ReadonlyArray<readonly [RegExp, number]> = [
+  [/postgres/i, 5432],
+  [/mysql|mariadb/i, 3306],
+  [/redis|valkey/i, 6379],
+];
+
+/** The databases whose addresses are in some texts, as references or as literals. */
+export function databasesIn(texts: readonly string[]): Database[] {
+  const elements = referencesIn(texts)
+    .filter(({ identifier }) => ADDRESS.test(identifier))
+    .flatMap((reference) => elementOf(reference) ?? []);
+  const hosts = texts.flatMap((text) => text.match(HOST_NAME) ?? []);
+  return [...[...new Set(elements)].map(describe), ...[...new Set(hosts)].map((name) => ({ name }))];
+}
+
+function describe(element: TerraformResource | TerraformDataSource): Database {
+  const input = <Value>(name: string) => Reflect.get(element, `${name}Input`) as Value | undefined;
+  const engine = input<string>("engine") ?? input<string>("engineFamily") ?? "";
+  const port = input<number>("port") ?? DEFAULT_PORTS.find(([pattern]) => pattern.test(engine))?.[1];
+  const groups = input<string[]>("vpcSecurityGroupIds") ?? input<string[]>("securityGroupIds");
+  return {
+    name: element.node.path,
+    port: port === undefined || isNumberToken(port) ? undefined : port,
+    groups: isListToken(groups) ? undefined : groups,
+  };
+}
