@@ -9,7 +9,7 @@ export async function putParameter(aws: EmbeddedAws, name: string, value: string
       "x-amz-target": "AmazonSSM.PutParameter",
       authorization: `AWS4-HMAC-SHA256 Credential=${aws.accessKeyId}/20200101/eu-west-1/ssm/aws4_request`,
     },
-    body: JSON.stringify({ Name: name, Value: value, Type: "SecureString" }),
+    body: JSON.stringify({ Name: name, Value: value, Type: "SecureString", Overwrite: true }),
   });
   if (!answer.ok) {
     throw new Error(`${name}: ${answer.status} ${await answer.text()}`);

@@ -37,6 +37,20 @@ function addWorkloads(cluster: IMesosCluster, cmd = "serve") {
   new TerraformOutput(cluster, "url", { value: api.url });
 }
 
+/** What the machine adds to a definition of the platform. */
+function ofTeam({ env = {}, container, ...rest }: { env?: object; container: { docker: object } }) {
+  const parameters = [
+    { key: "cap-drop", value: "NET_RAW" },
+    { key: "pids-limit", value: "2048" },
+    { key: "variable-prefix", value: "team_" },
+  ];
+  return {
+    ...rest,
+    env: Object.fromEntries(Object.entries(env).map(([name, value]) => [`team_${name}`, value])),
+    container: { ...container, docker: { ...container.docker, parameters } },
+  };
+}
+
 /** The script of the team's document, with these frameworks and a fake clock. */
 function documentFor(endpoints: Record<"marathon" | "metronome", string>): string {
   const { stack, cluster } = newCluster();
@@ -87,6 +101,8 @@ describeWithAws("a team's stack, with its document and simulated frameworks", (a
   let terraform: Terraform;
   let stopAwsCli: () => void;
 
+  const publish = (values: PublishedTeam) => putParameter(aws(), teamParameterName("prod", "shop"), JSON.stringify(values));
+
   function apply(declare?: (cluster: IMesosCluster) => unknown): Promise<string> {
     const stack = newStack("shop");
     const cluster = MesosCluster.fromClusterAttributes(stack, "Cluster", { clusterName: "prod", teamName: "shop" });
@@ -99,7 +115,7 @@ describeWithAws("a team's stack, with its document and simulated frameworks", (a
     const folder = savedDirectory({});
     const endpoints = { marathon: `http://127.0.0.1:${await marathon.listen()}`, metronome: await metronome.listen() };
     stopAwsCli = await installFake(folder, "aws", awsCliWith(documentFor(endpoints)));
-    await putParameter(aws(), teamParameterName("prod", "shop"), JSON.stringify(PUBLISHED));
+    await publish(PUBLISHED);
 
     terraform = new Terraform(folder, aws());
     terraform.variables = { PATH: [folder, process.env.PATH].join(delimiter) };
@@ -122,7 +138,7 @@ describeWithAws("a team's stack, with its document and simulated frameworks", (a
     addWorkloads(cluster);
     for (const name of ["Api", "Web", "Worker"]) {
       const { definition } = inputOf(stack, `Cluster/${name}`);
-      expect(marathon.requests.find(({ body }) => body?.id === definition.id)?.body).toEqual(definition);
+      expect(marathon.requests.find(({ body }) => body?.id === definition.id)?.body).toEqual(ofTeam(definition));
     }
   });
 
@@ -139,6 +155,20 @@ describeWithAws("a team's stack, with its document and simulated frameworks", (a
   test("refuses the plan of a public route that the cluster cannot serve", async () => {
     const options = { image: "shop:1", port: 80, routes: [{ internetFacing: true }] };
     await expect(apply((cluster) => cluster.addApplication("Public", options))).rejects.toThrow("has no public routes");
+  });
+
+  test("asks for each definition again after the share has changed, and otherwise for none", async () => {
+    await apply(addWorkloads);
+    expect(await apply(addWorkloads)).toContain("0 added, 0 changed, 0 destroyed");
+
+    await publish({ ...PUBLISHED, additions: "changed", allowed: { taskRoles: ["web"] } });
+    expect((await apply(addWorkloads)).match(/\S+ is up to date/g)).toHaveLength(4);
+  });
+
+  test("refuses the plan of a renamed application outside the share, and removes nothing", async () => {
+    const renamed = (cluster: IMesosCluster) => cluster.addApplication("Store", { image: "shop:1", taskRoleName: "wbe" });
+    await expect(apply(renamed)).rejects.toThrow(/taskRoleName\s+must\s+be\s+in\s+the\s+share/);
+    expect([...marathon.apps.keys()].sort()).toEqual(["/shop/api", "/shop/web", "/shop/worker"]);
   });
 
   test("removes the last definitions, unless they are retained", async () => {

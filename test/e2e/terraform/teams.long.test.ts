@@ -18,6 +18,7 @@ import { clusterForRoles } from "../../support/stacks/task-roles";
 import { AppliedExample, synthesized } from "./applied-example";
 
 const DOCUMENT = "mesos-constructs.prod.shop";
+const PARAMETER = "/mesos-constructs/teams/prod/shop";
 
 interface Platform {
   /** Undefined for a platform without a team. */
@@ -26,17 +27,30 @@ interface Platform {
   readonly hasPipelines?: boolean;
   /** A change updates Traefik's machine. */
   readonly logLevel?: TraefikLogLevel;
+  /** Adds a pool for the team. The platform then has two. */
+  readonly move?: "abruptly" | "with formerPools";
   readonly change?: (team: MesosTeam) => void;
 }
 
-function platform({ parameterPaths, taskRoles = ["api"], hasPipelines = false, logLevel, change }: Platform) {
+function platform({ parameterPaths, taskRoles = ["api"], hasPipelines = false, logLevel, move, change }: Platform) {
   const { stack, marathon, addPool } = clusterForRoles({ tags: { owner: "platform" } }, { taskLogs: {} });
-  addPool("Agents", { size: 1 });
+  const shared = addPool("Agents", { size: 1 });
+  const pools = move && {
+    pool: addPool("Own", { size: 1, dedicated: true }),
+    formerPools: move === "abruptly" ? [] : [shared],
+  };
   const traefik = new TraefikDiscovery(stack, "Traefik", { marathon, domain: "apps.internal", size: 1, logLevel });
   if (parameterPaths !== undefined) {
     // The plan does not know the name of the second role.
     const roles = hasPipelines ? ["named", new IamRole(stack, "Pipeline", { assumeRolePolicy: TRUST }).name] : undefined;
-    const team = new MesosTeam(stack, "Shop", { clusterName: "prod", marathon, traefik, secrets: { parameterPaths }, roles });
+    const team = new MesosTeam(stack, "Shop", {
+      clusterName: "prod",
+      marathon,
+      traefik,
+      secrets: { parameterPaths },
+      roles,
+      ...pools,
+    });
     taskRoles.forEach((name) => team.addTaskRole(name));
     change?.(team);
   }
@@ -188,16 +202,32 @@ describeWithAws("a platform with a team", (aws) => {
     expect(() => cli("iam", "delete-policy", "--policy-arn", arn)).toThrow("DeleteConflict");
   });
 
+  test("moves the team to a different pool only through formerPools, and tells it to release again", async () => {
+    const additions = () => JSON.parse(cli("ssm", "get-parameter", "--name", PARAMETER, "--query", "Parameter.Value")).additions;
+    const before = additions();
+    write({ parameterPaths: ["/a"], move: "abruptly" });
+    await expect(terraform.plan()).rejects.toThrow(/Add\s+test\/Agents\s+to\s+formerPools/);
+
+    write({ parameterPaths: ["/a"], move: "with formerPools" });
+    await terraform.apply();
+    expect([before, additions()].filter((each) => /^[0-9a-f]{16}$/.test(each))).toHaveLength(2);
+    expect(additions()).not.toBe(before);
+
+    write({ parameterPaths: ["/a"], move: "abruptly" });
+    await terraform.apply();
+    expect(storedShare().constraints).toEqual([["dedicated_pool", "LIKE", "test/Own"]]);
+  });
+
   test("removes its last team, although the policy was attached by hand", async () => {
     const arn = await policyArn();
-    write({});
+    write({ move: "abruptly" });
     await terraform.apply();
     expect(() => cli("iam", "get-policy", "--policy-arn", arn)).toThrow("NoSuchEntity");
     expect(versions).toThrow("InvalidDocument");
   });
 
   test("leaves no machine after a destroy, although the policy was attached by hand", async () => {
-    write({ parameterPaths: ["/a"], taskRoles: [] });
+    write({ parameterPaths: ["/a"], taskRoles: [], move: "abruptly" });
     await terraform.apply();
     attachByHand(await policyArn());
     await terraform.run("destroy", "-auto-approve");
