@@ -203,15 +203,18 @@ describeWithAws("a platform with a team", (aws) => {
   });
 
   test("moves the team to a different pool only through formerPools, and tells it to release again", async () => {
-    const additions = () => JSON.parse(cli("ssm", "get-parameter", "--name", PARAMETER, "--query", "Parameter.Value")).additions;
-    const before = additions();
+    const additions = async () => {
+      const parameters = await resourcesOf("aws_ssm_parameter");
+      return JSON.parse(String(parameters.find(({ values }) => values.name === PARAMETER)?.values.value)).additions;
+    };
+    const before = await additions();
     write({ parameterPaths: ["/a"], move: "abruptly" });
     await expect(terraform.plan()).rejects.toThrow(/Add\s+test\/Agents\s+to\s+formerPools/);
 
     write({ parameterPaths: ["/a"], move: "with formerPools" });
     await terraform.apply();
-    expect([before, additions()].filter((each) => /^[0-9a-f]{16}$/.test(each))).toHaveLength(2);
-    expect(additions()).not.toBe(before);
+    const after = await additions();
+    expect([before, after, after === before]).toEqual([expect.stringMatching(/^[0-9a-f]{16}$/), expect.any(String), false]);
 
     write({ parameterPaths: ["/a"], move: "abruptly" });
     await terraform.apply();
