@@ -23,7 +23,7 @@ export class TeamPools {
     private readonly team: Construct,
     private readonly needs: TaskNeeds,
   ) {
-    // The machine adds the prefix only after each agent has the script that removes it.
+    // The machine adds the prefix only after the agents of this stack have the script that removes it.
     needs.forEachPool((_, { _nodes }) => _nodes?._machines.lastSteps.forEach((step) => needs.deployAfter(step)));
 
     const withoutPool = { what: "a team requires an agent pool with Docker", fix: "add such a pool, or set `pool` to one" };
@@ -65,7 +65,7 @@ export class TeamPools {
     if (this.variablePrefix !== "" && !removesPrefix(pool)) {
       const reason = pool._facts === undefined ? "is imported" : "has its own flags.docker or flags.dockerMesosImage";
       return {
-        what: `${what}, which ${reason}, because the team's variables would control programs that run as root there`,
+        what: `${what}, which ${reason}, because the team's variables would then control root's programs on all of its pools`,
         fix: `set the team's \`pool\` to a different one, or accept that with Warnings.of(team).acknowledge("${WITHOUT_PREFIX}")`,
       };
     }

@@ -23,8 +23,8 @@ export function settingsIn(stacks: SynthesizedStacks): Record<string, string> {
 function valuesOf({ raw, readable }: SynthesizedResource): string {
   const show = (template: string, escape = (reference: string) => reference) =>
     joinParts(templateParts(template), (expression) => escape(`\${${readable(expression)}}`));
-  // `secretEnv` only lets users deploy changed secrets. Their names are in `env`.
-  const triggers = Object.entries(without(raw.triggers ?? {}, ["secretEnv", DESCRIPTION_KEY]) as Record<string, string>);
+  // `secretEnv` only lets users deploy changed secrets. Their names are in `env`. `share` is the digest of a team's share.
+  const triggers = Object.entries(without(raw.triggers ?? {}, ["secretEnv", "share", DESCRIPTION_KEY]) as Record<string, string>);
   const values = triggers.map(([name, value]) => [
     show(name),
     parseCollection(show(value, (reference) => JSON.stringify(reference).slice(1, -1))) ?? show(value),

@@ -6,6 +6,7 @@ import zlib
 from typing import Any, List, Tuple
 
 from programs.api.aliases import Json
+from programs.team.inputs import DEFAULT_MEM
 from programs.team.labels import RouteLabels
 from programs.team.rules import Refused, check_value, place_of, require, require_one_of
 from programs.team.table import TABLE
@@ -15,7 +16,6 @@ MAX_REQUEST_CHARACTERS = 32000
 MAX_REQUEST_BYTES = 256 * 1024
 
 MAX_DEPTH = 10
-DEFAULT_MEM = 128
 SECRET_PREFIXES = {"fromParameter": "parameterPrefixes", "fromSecretsManager": "secretArnPrefixes"}
 
 

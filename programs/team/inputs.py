@@ -7,14 +7,18 @@ from programs.api.aliases import Json
 COPIED_OPTIONS = ("id", "seconds", "maxSeconds", "path", "ifLeft", "rollback", "schedule")
 REGION_VARIABLES = ("AWS_REGION", "AWS_DEFAULT_REGION")
 
-# The kernel allows eight threads for each MiB of the machine, so containers with these limits leave some for the agent.
+DEFAULT_MEM = 128
+# Mesos gives a container at least this much, but places it by its request. Small requests would overfill an agent.
+LEAST_MEM = 32
+
+# The kernel allows eight threads for each MiB of the machine, so containers with this limit leave some for the agent.
 PROCESSES_PER_MIB = 4
-FEWEST_PROCESSES, MOST_PROCESSES = 256, 2**20
+MOST_PROCESSES = 2**20
 
 
 def add_needs(share, asked, task, docker):
     # type: (Json, Json, Json, Json) -> None
-    """Adds the role, and Docker's options for logs and limits."""
+    """Adds the role, the least memory, and Docker's options for logs and limits."""
     if "taskRole" in asked:
         own, added = task.get("env", {}), dict(share["taskRoles"][asked["taskRole"]])
         # SDKs disagree about the name, so both variables get the team's region.
@@ -23,7 +27,10 @@ def add_needs(share, asked, task, docker):
             added.update((name, own.get(name, regions[0])) for name in REGION_VARIABLES)
         task["env"] = dict(own, **added)
 
-    processes = min(max(FEWEST_PROCESSES, PROCESSES_PER_MIB * task.get("mem", 0)), MOST_PROCESSES)
+    for amounts in (task, task.get("resourceLimits", {})):
+        if "mem" in amounts:
+            amounts["mem"] = max(amounts["mem"], LEAST_MEM)
+    processes = min(PROCESSES_PER_MIB * task.get("mem", DEFAULT_MEM), MOST_PROCESSES)
     docker["parameters"] = share["dockerParameters"] + [{"key": "pids-limit", "value": "%d" % processes}]
 
 

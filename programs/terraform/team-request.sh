@@ -76,9 +76,9 @@ without_progress=
 [ -n "$key" ] || without_progress="; its output follows at its end until the platform upgrades mesos-constructs"
 await_result "$SECONDS_TO_RUN" "$without_progress"
 show_output "$key"
-# Synthesis has accepted the request, so the two sides probably have different versions.
+# Synthesis has accepted the request, so the two sides can have different versions.
 if [ "$status" != Success ] && grep -q 'refused for the team' "$work/result"; then
   version=$(printf '%s\n' "$published" | sed -n 's/.*"version": *"\([0-9A-Za-z.+-]*\)".*/\1/p')
-  echo "mesos-constructs: the platform has version ${version:-0.5.0} of this library; if yours is newer, ask the platform to upgrade" >&2
+  echo "mesos-constructs: the platform has version ${version:-0.5.0} of this library; if this project has a newer one, ask the platform to upgrade" >&2
 fi
 [ "$status" = Success ] || fail "the command $id on $INSTANCE ended with $status"

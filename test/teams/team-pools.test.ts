@@ -32,6 +32,11 @@ describe("a team that has moved to its own pool", () => {
   });
 });
 
+test("a former pool must belong to the team's cluster", () => {
+  const formerPools = [newCluster().cluster.agents];
+  expect(() => clusterForTeams().addTeam("Shop", { formerPools })).toThrow("formerPools must belong to the masters");
+});
+
 describe("the prefix of a team's variables", () => {
   const withPool = (flags: MesosAgentPoolProps["flags"]) => {
     const made = clusterForTeams();

@@ -119,9 +119,11 @@ function labelErrors({ id, labels = {} }: TeamApplicationProps): ErrorDetails[] 
   return Object.entries(labels)
     .filter(([name, value]) => reserved.test(name) && !isWholeMatch(sticky, `${name}=${value}`))
     .map(([got]) => ({
-      what: `labels of a team must not start with ${TABLE.reservedLabels.replaceAll("|", " or ")}, except for sticky cookies`,
+      what: `labels of a team must not have the prefixes ${TABLE.reservedLabels.replaceAll("|", ", ")}`,
       got,
-      fix: `use routes, set traefik.http.services.${route}_0.loadbalancer.sticky.cookie to "true", or ask the platform to run this application`,
+      fix: /sticky/i.test(got)
+        ? `for sticky cookies, set traefik.http.services.${route}_0.loadbalancer.sticky.cookie to "true"`
+        : "use routes, or ask the platform to run this with its own addApplication()",
     }));
 }
 

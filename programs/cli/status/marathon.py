@@ -30,6 +30,7 @@ from programs.shared.marathon_health import (
 from programs.shared.owners import team_of
 
 MAX_DEPLOYMENTS = 20
+TEAM_URL_CHARACTERS = 8000
 
 
 def application_health(missing, app):
@@ -88,8 +89,16 @@ def serving_hosts(app):
 
 def urls_of_teams(apps, teams):
     # type: (List[Json], Sequence[Json]) -> Dict[str, List[str]]
-    routed = [team for team in teams if "routing" in team]
-    return {app["id"]: team_urls(app, team["routing"]) for team in routed for app in apps if team_of(app["id"], [team["name"]])}
+    """Each team has an equal part of the room, so that none can make the report too long."""
+    routed, urls = [team for team in teams if "routing" in team], {}
+    for team in routed:
+        room = TEAM_URL_CHARACTERS // len(routed)
+        for app in apps:
+            own = team_urls(app, team["routing"]) if team_of(app["id"], [team["name"]]) else []
+            size = len(app["id"]) + len("".join(own))
+            if own and size <= room:
+                urls[app["id"]], room = own, room - size
+    return urls
 
 
 def marathon_status(client, missing, lists_hosts, teams=()):

@@ -1,6 +1,6 @@
 """Reads the addresses of a team's application from its labels, because the platform's stacks do not have them.
 
-programs/team/labels.py accepts only the forms that this module reads.
+A team's stack writes these labels of Traefik 2 for each route, whichever version the platform has.
 """
 
 import re

@@ -15,6 +15,26 @@ test.each([
 });
 
 test.each([
+  ["a new version", '{"version":"0.7.0","domain":"a"}', []],
+  ["a new domain", '{"version":"0.7.0","domain":"b"}', ["unknown"]],
+])("judges a team's parameter with %s", (_, value, risks) => {
+  const sensitive = { before_sensitive: { value: true }, after_sensitive: { value: true } };
+  const change = { actions: ["update"], before: { value: '{"version":"0.6.0","domain":"a"}' }, after: { value }, ...sensitive };
+  expect(risksOf(new EditedPlan().add("aws_ssm_parameter.Shop_team-parameter_0A1B2C3D", change).review)).toEqual(risks);
+});
+
+test("announces the release after a changed share, without a risk", () => {
+  const triggers = { id: "/shop/api", team: "arn:aws:ssm:eu-west-1:123456789012:parameter/mesos-constructs/teams/prod/shop" };
+  const [before, after] = ["a", "b"].map((share) => ({ triggers: { ...triggers, share } }));
+  const change = { actions: ["delete", "create"], before, after };
+  const { review } = new EditedPlan().add("null_resource.Cluster_Api_Deployment_0A1B2C3D", change);
+  expect([review.steps.map(({ text }) => text.join("")), risksOf(review)]).toEqual([
+    [expect.stringContaining("share affects it")],
+    [],
+  ]);
+});
+
+test.each([
   [false, ["ends tasks"]],
   [true, []],
 ])("judges the removal of a team's application with retain: %s", (retain, risks) => {

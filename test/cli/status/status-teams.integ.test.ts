@@ -122,3 +122,10 @@ test.each(PYTHONS)("lists the addresses of a team's applications, with %s", asyn
     [],
   ]);
 });
+
+test("a team with very many routes loses only its own addresses", async () => {
+  const routers = Array.from({ length: 500 }, (_, index) => [`traefik.http.routers.search_many_${index}.service`, "a"]);
+  apps = [application("/search/many", [{}], Object.fromEntries(routers)), application("/search/web", [{}])];
+
+  expect((await status()).marathons[0].listed?.map(({ urls }) => urls)).toEqual([[], ["http://search-web.prod.apps.internal"]]);
+});

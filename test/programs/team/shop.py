@@ -13,7 +13,7 @@ SECRET_PREFIX = "arn:aws:secretsmanager:eu-west-1:123456789012:secret:shop/"
 POOL = ["pool", "LIKE", "teams"]
 ROLE_VARIABLES = {"ROLE_TOKEN": "token", "AWS_REGION": "eu-west-1", "AWS_DEFAULT_REGION": "eu-west-1"}
 PREFIX = {"key": "variable-prefix", "value": "team_"}
-FEWEST_PROCESSES = {"key": "pids-limit", "value": "256"}
+PROCESSES = {"key": "pids-limit", "value": "512"}
 BRIDGE = [{"mode": "container/bridge"}]
 
 SHARE: Json = {

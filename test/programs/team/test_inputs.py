@@ -1,14 +1,14 @@
 import copy
 
 from program_case import ENDPOINT, ProgramCase
-from shop import FEWEST_PROCESSES, POOL, ROLE_VARIABLES, SCHEDULE, SHARE, application_request, container, job_request
+from shop import POOL, PROCESSES, ROLE_VARIABLES, SCHEDULE, SHARE, application_request, container, job_request
 
 from programs.team.inputs import program_input
 
 MARATHON = {"endpoints": [ENDPOINT], "comparison": {"of": "marathon"}, "kind": "apps", "force": False, "merges": False}
 METRONOME = {"endpoints": ["http://metronome.invalid"], "comparison": {"of": "metronome"}}
 LOGS = [{"key": "log-driver", "value": "awslogs"}]
-LIMITED = {"image": "shop:1", "parameters": [FEWEST_PROCESSES]}
+LIMITED = {"image": "shop:1", "parameters": [PROCESSES]}
 
 
 class Inputs(ProgramCase):
@@ -68,15 +68,19 @@ class Inputs(ProgramCase):
         before = copy.deepcopy(requests)
         application, job = (program_input(share, request) for request in requests)
 
-        self.assertEqual(application["definition"]["container"]["docker"]["parameters"], [*LOGS, FEWEST_PROCESSES])
-        self.assertEqual(job["job"]["run"]["docker"]["parameters"], [*LOGS, FEWEST_PROCESSES])
+        self.assertEqual(application["definition"]["container"]["docker"]["parameters"], [*LOGS, PROCESSES])
+        self.assertEqual(job["job"]["run"]["docker"]["parameters"], [*LOGS, PROCESSES])
         self.assertEqual(requests, before)
 
     def test_the_limit_of_processes_grows_with_the_memory(self):
         self.assert_results(
             lambda mem: program_input(SHARE, job_request(mem=mem))["job"]["run"]["docker"]["parameters"][0]["value"],
-            [(32, "256"), (512.5, "2050"), (2**25, "1048576")],
+            [(1, "128"), (512.5, "2050"), (2**25, "1048576")],
         )
+
+    def test_a_task_requests_the_memory_that_its_container_gets(self):
+        definition = program_input(SHARE, application_request(mem=1, resourceLimits={"mem": 8}))["definition"]
+        self.assertEqual((definition["mem"], definition["resourceLimits"]), (32, {"mem": 32}))
 
     def constraints(self, team_spreads, platform_spreads, fields):
         request = application_request({"spreads": team_spreads}, **fields)

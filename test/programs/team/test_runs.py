@@ -2,7 +2,7 @@ import subprocess
 from typing import Any
 
 from program_case import LOST, ProgramCase, in_turn, new_step
-from shop import BRIDGE, FEWEST_PROCESSES, POOL, PREFIX, SHARE, Json, container
+from shop import BRIDGE, POOL, PREFIX, PROCESSES, SHARE, Json, container
 
 from programs.team.runs import one_off_definition, run_command, run_job
 
@@ -35,7 +35,7 @@ class Definition(ProgramCase):
     def test_copies_resources_and_variables_but_no_privileges(self):
         copied = {
             "cpus": 1,
-            "mem": 64,
+            "mem": 128,
             "disk": 5,
             "resourceLimits": {"cpus": 2},
             "taskKillGracePeriodSeconds": 9,
@@ -64,7 +64,7 @@ class Definition(ProgramCase):
                 "labels": {"traefik.enable": "false", "mesos-constructs.run": "/shop/api"},
                 "networks": BRIDGE,
                 "constraints": [["rack", "IS", "a"], POOL],
-                "container": container(docker={**docker, "parameters": [FEWEST_PROCESSES, PREFIX]}, portMappings=[]),
+                "container": container(docker={**docker, "parameters": [PROCESSES, PREFIX]}, portMappings=[]),
                 "unreachableStrategy": "disabled",
                 "backoffSeconds": 3600,
                 "maxLaunchDelaySeconds": 3600,

@@ -1,5 +1,6 @@
 import { isOfRecord } from "../../../../lib/contracts/stack/record-name";
 import { always, anyOf, each, isForNew, Judgement, Judgements, Proof, separate } from "./judgement";
+import { keepsTeamParameter } from "./teams";
 
 const hasFileBucket: Proof = ({ before, after }) =>
   (before.exists ? before : after).get("bucket").text.startsWith("mesos-files-");
@@ -43,7 +44,7 @@ export const SERVICES: Judgements = {
   ...each(["aws_s3_object", "aws_s3_bucket_policy", "aws_s3_bucket_public_access_block"], PART_OF_BUCKET),
   aws_ssm_parameter: {
     create: anyOf(isRecord, ({ after }) => after.get("overwrite").raw !== true),
-    update: isRecord,
+    update: anyOf(isRecord, keepsTeamParameter),
     delete: isRecord,
   },
   aws_cloudwatch_metric_alarm: { create: onlyNotifies, update: onlyNotifies, delete: onlyNotifies },

@@ -17,6 +17,14 @@ const keepsShare: Proof = (document) => {
   return document.isNamed("team-document") && shareIn(before) !== undefined && shareIn(before) === shareIn(after);
 };
 
+/** An upgrade of the library changes the version that a team's parameter names. */
+export const keepsTeamParameter: Proof = (parameter) => {
+  const [before, after] = [parameter.before, parameter.after].map((side) =>
+    side.get("value").text.replace(/"version":"[^"]*"/, ""),
+  );
+  return parameter.isNamed("team-parameter") && before === after;
+};
+
 /** The policy names the frameworks' instances, so a new instance makes all of it unknown. */
 export const followsInstances: Proof = (policy, stack) =>
   policy.isNamed("team-policy") &&

@@ -13,7 +13,7 @@ const APPLICATION = anyOf(
   "instances|container|cpus|mem|disk|gpus|resourceLimits|executorResources|cmd|args|user|env|secrets|executor|tty|fetch|labels",
   "ipAddress|networks|portDefinitions|requirePorts|healthChecks|check|readinessChecks|constraints|acceptedResourceRoles|role",
   "dependencies|backoffSeconds|backoffFactor|maxLaunchDelaySeconds|taskKillGracePeriodSeconds|upgradeStrategy|killSelection",
-  "unreachableStrategy",
+  "unreachableStrategy|taskRole",
 );
 
 const POD = anyOf(

@@ -38,7 +38,7 @@ export function partsOf(key: string, values: Value): Part[] {
 
 /** A group has one value for each application, and an application has one for each field. */
 function asDefinition(values: Value): Value {
-  const keys = values.keys.filter((key) => ![DESCRIPTION_KEY, AUTOSCALED, "secretEnv"].includes(key));
+  const keys = values.keys.filter((key) => ![DESCRIPTION_KEY, AUTOSCALED, "secretEnv", "share"].includes(key));
   const fields = keys.map((key) => values.get(key));
   const json = Object.fromEntries(fields.map(({ text }, index) => [keys[index], parseJson(text) ?? text]));
 

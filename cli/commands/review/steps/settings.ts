@@ -160,13 +160,16 @@ function deploymentStep(
   const isNew = cleanup?.resource.isCreated ?? !step.before.exists;
   const values = { before: isNew ? Value.ABSENT : previous.triggers.before, after: step.triggers.after };
   const isReadable = !values.before.isOpaque && !values.after.isOpaque;
-  const keys = changedKeys(values).filter((key) => key !== DESCRIPTION_KEY && key !== "secretEnv");
+  const keys = changedKeys(values).filter((key) => ![DESCRIPTION_KEY, "secretEnv", "share"].includes(key));
   const differences = isReadable ? fieldDifferences(values, keys) : [];
   if (!isReadable || (!isNew && (previous.hasFailed || !values.before.exists))) {
     const why = isReadable
       ? say`The state does not say what runs now, as after a failed apply.`
       : say`The plan hides its values.`;
     return { action: "deploy", text: say`Deploy ${name}. ${why}`, risks: ["unknown"], differences };
+  }
+  if (keys.length === 0 && changedKeys(values).includes("share")) {
+    return { action: "deploy", text: say`Deploy ${name} again, if the platform's change of the team's share affects it.` };
   }
   if (keys.length === 0) {
     // The step also runs for a new description, and then changes nothing.
