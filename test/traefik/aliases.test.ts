@@ -1,4 +1,5 @@
 import { Route53Record } from "@cdktf/provider-aws/lib/route53-record";
+import { TerraformVariable } from "cdktf";
 import { MesosCluster, SynthesizedCluster, TraefikAlias, TraefikPublicHttps } from "../../lib";
 import { allWarnings, newStack, Synthesized, warningsWithId } from "../support/cluster";
 import { PUBLIC_HTTPS, published } from "./published";
@@ -145,6 +146,23 @@ describe("a public host", () => {
   ])("beside your record %s gets %i warnings", (name, count) => {
     const stack = publishing("www.example.com", httpsWith([], { certificateArn }));
     new Route53Record(stack, "Own", { zoneId: "ZCOMPANY", name, type: "CNAME", ttl: 60, records: ["cdn.example.net"] });
+    expect(missing(stack)).toHaveLength(count);
+  });
+
+  test.each<[string, string, number, (zone: string) => string]>([
+    ["www.example.com", "a reference", 0, (zone) => `www.${zone}`],
+    ["example.com", "only a reference", 0, (zone) => zone],
+    ["example.com", "empty", 0, () => ""],
+    ["shop.example.com", "a reference to a different host", 1, (zone) => `www.${zone}`],
+  ])("%s beside your record whose name is %s gets %i warnings", (host, _, count, nameIn) => {
+    const { stack, cluster: prod } = cluster(httpsWith(["blog.example.com"], { certificateArn }));
+    prod.addApplication("Web", { image: "web:1.5", port: 8000, routes: [{ host, internetFacing: true }] });
+    new Route53Record(stack, "Own", {
+      zoneId: "ZCOMPANY",
+      name: nameIn(new TerraformVariable(stack, "zone", {}).stringValue),
+      type: "A",
+      alias: { name: String(prod.traefik.publicLoadBalancerDnsName), zoneId: "ZBALANCER", evaluateTargetHealth: false },
+    });
     expect(missing(stack)).toHaveLength(count);
   });
 

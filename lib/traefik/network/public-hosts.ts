@@ -1,13 +1,10 @@
 /** Whether the host of a public route has a certificate and a DNS record. */
 import { IConstruct } from "constructs";
 import { ErrorDetails } from "../../core/errors";
-import { TerraformResource } from "../../core/terraform";
 import { WarningDetails } from "../../core/warning-ids";
+import { hasRecord } from "../../network/dns/app-records";
 import { isInMainCertificate, isUnderWildcard, PublicModel } from "./public-model";
 import { isWithin } from "./traefik-domain";
-
-/** Such as `aws_route53_record` and `cloudflare_dns_record`. */
-const DNS_RECORD = /_record(_?set)?$/;
 
 export function isAlias({ aliases }: PublicModel, host: string): boolean {
   return aliases.some(({ domainName }) => domainName === host);
@@ -62,13 +59,4 @@ function hidingAlias(model: PublicModel, host: string): string | undefined {
   const labels = model.domainName.split(".").length + 1;
   const branch = host.split(".").slice(-labels).join(".");
   return model.aliases.map(({ domainName }) => domainName).find((alias) => isWithin(alias, branch));
-}
-
-function hasRecord(scope: IConstruct, wanted: readonly string[]): boolean {
-  const names = scope.node.root.node
-    .findAll()
-    .filter((each) => TerraformResource.isTerraformResource(each) && DNS_RECORD.test(each.terraformResourceType))
-    .map((record) => String(Reflect.get(record, "nameInput")).toLowerCase().replace(/\.$/, ""));
-  // A name can be relative to its zone.
-  return names.some((name) => wanted.some((each) => `${each}.`.startsWith(`${name}.`)));
 }
