@@ -2,12 +2,12 @@
 import { IConstruct } from "constructs";
 import { DefaultTokenResolver, StringConcat, TerraformElement, TerraformStack, Tokenization } from "../core/terraform";
 import { TOKEN } from "../core/tokens";
-import { referenceOf } from "./references";
+import { Reference, referenceOf } from "./references";
 import { isExpression, valueOf } from "./template-text";
 
 /** The resource, data source, or variable behind a plain reference. */
-export function elementOf(text: string): TerraformElement | undefined {
-  const { identifier = "", originStack } = referenceOf(text) ?? {};
+export function elementOf(reference: Reference | string): TerraformElement | undefined {
+  const { identifier = "", originStack } = (typeof reference === "string" ? referenceOf(reference) : reference) ?? {};
   const [, type, id] = /^(?:data\.)?(\w+)\.([\w-]+)/.exec(identifier) ?? [];
   return originStack === undefined || id === undefined ? undefined : findElement(originStack, type, id);
 }

@@ -1,5 +1,5 @@
 import { Construct, IConstruct } from "constructs";
-import { TerraformDataSource, TerraformResource, TerraformStack, Tokenization } from "../core/terraform";
+import { TerraformStack, Tokenization } from "../core/terraform";
 import { ANY_TOKEN, TOKEN } from "../core/tokens";
 import { valueOf } from "./template-text";
 
@@ -49,13 +49,4 @@ export function referencesIn(value: unknown): Reference[] {
     return [{ identifier, originStack }];
   }
   return (Tokenization.isResolvable(value) ? [inner, fqn] : Object.values(value)).flatMap(referencesIn);
-}
-
-/** The resource or the data source that a reference reads. */
-export function elementOf({ identifier, originStack }: Reference): TerraformResource | TerraformDataSource | undefined {
-  const [type, name] = identifier.replace(/^data\./, "").split(".");
-  return originStack.node
-    .findAll()
-    .filter((each) => TerraformResource.isTerraformResource(each) || each instanceof TerraformDataSource)
-    .find((each) => each.terraformResourceType === type && each.friendlyUniqueId === name);
 }

@@ -1,6 +1,7 @@
 import { DataAwsDbInstance } from "@cdktf/provider-aws/lib/data-aws-db-instance";
 import { DbInstance, DbInstanceConfig } from "@cdktf/provider-aws/lib/db-instance";
 import { ElasticacheReplicationGroup } from "@cdktf/provider-aws/lib/elasticache-replication-group";
+import { RdsClusterInstance } from "@cdktf/provider-aws/lib/rds-cluster-instance";
 import { SecurityGroup } from "@cdktf/provider-aws/lib/security-group";
 import { SecurityGroupRule } from "@cdktf/provider-aws/lib/security-group-rule";
 import { App, Fn, TerraformStack, TerraformVariable } from "cdktf";
@@ -133,6 +134,49 @@ describe("the address of a database", () => {
   test("is compared at the database's own port", () => {
     const { stack, add, group } = withDatabase({}, { port: 6000 });
     add().connections.allowTo(group, Port.tcp(6000), "orders");
+    expect(closed(stack)).toEqual([]);
+  });
+
+  test.each<[string, (fixture: Fixture) => string]>([
+    [
+      "a replica",
+      ({ stack, db }) =>
+        new DbInstance(stack, "Replica", { engine: "postgres", instanceClass: "db.t4g.micro", replicateSourceDb: db.identifier })
+          .address,
+    ],
+    [
+      "an instance of Aurora",
+      ({ stack }) =>
+        new RdsClusterInstance(stack, "Reader", {
+          engine: "aurora-postgresql",
+          instanceClass: "db.t4g.medium",
+          clusterIdentifier: "a",
+        }).endpoint,
+    ],
+  ])("is not compared at the default port for %s, which inherits its port", (_, addressOf) => {
+    const fixture = withDatabase({}, { port: 6000 });
+    fixture.add({ env: { HOST: addressOf(fixture) } }).connections.allowTo(fixture.group, Port.tcp(6000), "orders");
+    expect(closed(fixture.stack)).toEqual([]);
+  });
+
+  test("costs no search of the app for each application", () => {
+    const searchesWith = (count: number) => {
+      const { stack, add } = withDatabase();
+      Array.from({ length: count }, (_, index) => add(undefined, `Shop${index}`));
+      const searches = [stack, stack.node.root].map(({ node }) => jest.spyOn(node, "findAll"));
+      expect(closed(stack)).toHaveLength(count);
+      return searches.map(({ mock }) => mock.calls.length);
+    };
+    expect(searchesWith(3)).toEqual(searchesWith(1));
+  });
+
+  test("is compared with the rules that follow an earlier synthesis", () => {
+    const { stack, add, group } = withDatabase();
+    add().connections.allowTo(group, Port.tcp(5432), "orders");
+    closed(stack);
+
+    const { address } = new DbInstance(stack, "Stock", { engine: "mysql", instanceClass: "db.t4g.micro" });
+    add({ env: { HOST: address } }, "Other").connections.allowTo(group, Port.tcp(3306), "stock");
     expect(closed(stack)).toEqual([]);
   });
 

@@ -1,8 +1,9 @@
 /** Finds addresses in the variables and the command of a task that the security groups keep it from reaching. */
-import { DefaultTokenResolver, StringConcat, Tokenization } from "../../core/terraform";
-import { TOKEN } from "../../core/tokens";
+import { IConstruct } from "constructs";
 import { WarningDetails } from "../../core/warning-ids";
 import { INodes } from "../../nodes/nodes";
+import { withLazyText, withoutConcatenations } from "../../terraform/reference-sources";
+import { sharedByChecks } from "../../terraform/shared-by-checks";
 import { TaskNeeds } from "../needs/task-needs";
 import { poolsFor } from "../placement/matching-agents";
 import { AppRules } from "./app-rules";
@@ -27,7 +28,7 @@ export function closedAddressWarnings(needs: TaskNeeds): WarningDetails[] {
     return [];
   }
 
-  const rules = new AppRules(scope);
+  const rules = sharedByChecks(scope, findRules);
   const pools = poolsFor(masters, requirements);
   return calls.flatMap(({ target, fix, isBlocked }) => {
     const blocked = pools.filter(({ _nodes }) => _nodes !== undefined && isBlocked(rules, _nodes));
@@ -35,6 +36,10 @@ export function closedAddressWarnings(needs: TaskNeeds): WarningDetails[] {
     const what = `${requirements.subject} has the address of ${target}, but no security group rule connects ${paths} to it`;
     return blocked.length === 0 ? [] : { id: "address-without-connection", what, fix };
   });
+}
+
+function findRules(stack: IConstruct): AppRules {
+  return new AppRules(stack);
 }
 
 function databaseCalls({ scope, definition }: TaskNeeds): Call[] {
@@ -79,9 +84,7 @@ function httpCalls(needs: TaskNeeds): Call[] {
 
 function urlsOf({ scope, definition }: TaskNeeds): Array<{ readonly host: string; readonly port: number }> {
   // The `url` of an application is a lazy value.
-  const resolve = (token: string) =>
-    String(Tokenization.resolve(token, { scope, resolver: new DefaultTokenResolver(new StringConcat()) }));
-  const texts = definition.texts.map((text) => text.replace(TOKEN, resolve));
+  const texts = definition.texts.map((text) => withLazyText(scope, withoutConcatenations(text)));
   return texts
     .flatMap((text) => [...text.matchAll(URL_START)])
     .map(([, secure, host, port]) => ({ host, port: Number(port ?? (secure === "" ? 80 : 443)) }));

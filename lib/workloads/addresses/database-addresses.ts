@@ -1,6 +1,7 @@
-import { TerraformDataSource, TerraformResource } from "../../core/terraform";
+import { TerraformElement } from "../../core/terraform";
 import { isListToken, isNumberToken } from "../../core/tokens";
-import { elementOf, referencesIn } from "../../terraform/references";
+import { elementOf } from "../../terraform/reference-sources";
+import { referencesIn } from "../../terraform/references";
 import { Server } from "./app-rules";
 
 /** A database or a cache of AWS. */
@@ -22,6 +23,9 @@ const DEFAULT_PORTS: ReadonlyArray<readonly [RegExp, number]> = [
   [/redis|valkey/i, 6379],
 ];
 
+/** An instance has the port of its cluster, and a serverless cache has a second port for readers. */
+const WITH_OTHER_PORTS = /_cluster_instance$|_serverless_cache$/;
+
 /** The databases whose addresses are in some texts, as references or as literals. */
 export function databasesIn(texts: readonly string[]): Database[] {
   const elements = referencesIn(texts)
@@ -31,10 +35,13 @@ export function databasesIn(texts: readonly string[]): Database[] {
   return [...[...new Set(elements)].map(describe), ...[...new Set(hosts)].map((name) => ({ name }))];
 }
 
-function describe(element: TerraformResource | TerraformDataSource): Database {
+function describe(element: TerraformElement): Database {
   const input = <Value>(name: string) => Reflect.get(element, `${name}Input`) as Value | undefined;
   const engine = input<string>("engine") ?? input<string>("engineFamily") ?? "";
-  const port = input<number>("port") ?? DEFAULT_PORTS.find(([pattern]) => pattern.test(engine))?.[1];
+  const isCopy = (input("replicateSourceDb") ?? input("snapshotIdentifier") ?? input("restoreToPointInTime")) !== undefined;
+  const hasDefaultPort = !isCopy && !WITH_OTHER_PORTS.test(String(Reflect.get(element, "terraformResourceType")));
+  const defaultPort = hasDefaultPort ? DEFAULT_PORTS.find(([pattern]) => pattern.test(engine))?.[1] : undefined;
+  const port = input<number>("port") ?? defaultPort;
   const groups = input<string[]>("vpcSecurityGroupIds") ?? input<string[]>("securityGroupIds");
   return {
     name: element.node.path,
