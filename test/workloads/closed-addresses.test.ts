@@ -234,6 +234,7 @@ describe("the URL of a private route", () => {
     ["as a literal", 1, () => ({ env: { API_URL: "http://api.prod.apps.internal/v1" } })],
     ["with dependencies", 0, (api) => ({ env: { API_URL: api.url }, dependencies: [api] })],
     ["of the application itself", 0, () => ({ routes: [{}], env: { BASE_URL: "http://web.prod.apps.internal" } })],
+    ["for browsers", 0, (api) => ({ env: { CORS_ORIGIN: api.url, CSRF_TRUSTED_ORIGINS: api.url } })],
     ["as a host alone", 0, () => ({ env: { ALLOWED_HOSTS: "api.prod.apps.internal" } })],
   ])("%s gets %i warnings", (_, count, options) => {
     expect(closed(calling({}, options).stack)).toHaveLength(count);

@@ -4,6 +4,7 @@ import { WarningDetails } from "../../core/warning-ids";
 import { INodes } from "../../nodes/nodes";
 import { withLazyText, withoutConcatenations } from "../../terraform/reference-sources";
 import { sharedByChecks } from "../../terraform/shared-by-checks";
+import { DefinitionEditor } from "../needs/definition-editor";
 import { TaskNeeds } from "../needs/task-needs";
 import { poolsFor } from "../placement/matching-agents";
 import { AppRules } from "./app-rules";
@@ -19,6 +20,9 @@ interface Call {
 
 /** A host name alone, as in a list of allowed hosts, is no sign of a call. */
 const URL_START = /\b(?:http|ws)(s?):\/\/(?:[^\s/@]*@)?([a-z0-9.-]+)(?::(\d+))?/g;
+
+/** Variables with addresses that only browsers use. */
+const FOR_BROWSERS = /CORS|ORIGINS|(ALLOW|ALLOWED|TRUSTED)_ORIGIN|REDIRECT/i;
 
 /** Call it during synthesis. */
 export function closedAddressWarnings(needs: TaskNeeds): WarningDetails[] {
@@ -42,8 +46,13 @@ function findRules(stack: IConstruct): AppRules {
   return new AppRules(stack);
 }
 
+function textsOf({ commands, variables }: DefinitionEditor): string[] {
+  const values = variables.filter(([name]) => !FOR_BROWSERS.test(name)).map(([, value]) => value);
+  return [...commands, ...values.filter((value) => typeof value === "string")];
+}
+
 function databaseCalls({ scope, definition }: TaskNeeds): Call[] {
-  return databasesIn(definition.texts).map((database) => {
+  return databasesIn(textsOf(definition)).map((database) => {
     const port = database.port === undefined ? "port" : `Port.tcp(${database.port})`;
     // Pods and groups have no `connections`.
     const call =
@@ -84,7 +93,7 @@ function httpCalls(needs: TaskNeeds): Call[] {
 
 function urlsOf({ scope, definition }: TaskNeeds): Array<{ readonly host: string; readonly port: number }> {
   // The `url` of an application is a lazy value.
-  const texts = definition.texts.map((text) => withLazyText(scope, withoutConcatenations(text)));
+  const texts = textsOf(definition).map((text) => withLazyText(scope, withoutConcatenations(text)));
   return texts
     .flatMap((text) => [...text.matchAll(URL_START)])
     .map(([, secure, host, port]) => ({ host, port: Number(port ?? (secure === "" ? 80 : 443)) }));

@@ -69,11 +69,11 @@ export class DefinitionEditor {
     return this.read(["cmd"]) as string | undefined;
   }
 
-  /** The commands, the arguments, and the values of the variables, in which a task can get addresses. */
-  public get texts(): string[] {
+  /** The commands and the arguments of all containers. */
+  public get commands(): string[] {
     const commands = [["cmd"], ["args"], ["run", "cmd"], ["run", "args"]].map((place) => this.read(place));
     const ofPod = this.podContainers.flatMap(({ exec }) => Object.values((exec as JsonObject | undefined)?.command ?? {}));
-    return [...commands, ...ofPod, ...this.variables.map(([, value]) => value)].flat().filter((each) => typeof each === "string");
+    return [...commands, ...ofPod].flat().filter((each) => typeof each === "string");
   }
 
   public get dockerParameters(): JsonObject[] {
