@@ -81,7 +81,7 @@ export class TeamPools {
       consent: "pools",
       when: `anytrue([for entry in ${entries} : contains(keys(entry.parts), "${digest(lossName(pool))}")])`,
       harm: `take the roles, the images, and the connections from the team's running tasks on ${path}`,
-      advice: `Add ${path} to formerPools of the team, and remove it after the team's next deployment.`,
+      advice: `Add ${path} to formerPools of the team, as in formerPools: [cluster.agents], and remove it after the team's next deployment.`,
     });
   }
 }

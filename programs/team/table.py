@@ -321,7 +321,7 @@ TABLE = json.loads(r"""{
           }
          }
         },
-        "maxLaunchDelay":{"type":"int","min":1,"max":21427200},
+        "maxLaunchDelay":{"type":"int","min":1,"max":2147483647},
         "restart":{
          "type":"object",
          "fields":{

@@ -6,7 +6,7 @@ const jobs = require("../../lib/metronome/jobs/catalogue.json");
 
 /** Marathon and Metronome read whole numbers with 32 bits. */
 const MAX_NUMBER = 2 ** 31 - 1;
-const MAX_TIMER_SECONDS = applications.find(({ field }) => field === "maxLaunchDelaySeconds").constraint.max;
+const MAX_TIMER_SECONDS = applications.find(({ field }) => field === "maxLaunchDelaySeconds").team.max;
 
 const BOOL = { type: "bool" };
 const TEXT = { type: "string" };

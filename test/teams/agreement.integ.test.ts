@@ -186,7 +186,7 @@ test.each(PYTHONS)("the guard with %s accepts exactly what synthesis and the pla
 test("a plan names the construct, the value, and the share", () => {
   expect(plans.flatMap(({ refusals }) => refusals)).toContain(
     '[shop/Cluster/Web] taskRoleName must be in the share of the team shop, got "wbe"; ' +
-      "correct it, or ask the platform to call addTaskRole(). The share has: api",
+      "correct it, or ask the platform to call addTaskRole(). In taskRoles, the share has: api",
   );
 });
 

@@ -121,9 +121,10 @@ export interface ApplicationFields {
   readonly labels?: Record<string, string>;
 
   /**
-   * Longest time before Marathon restarts a failed instance. Its timer ends at 248 days.
+   * Longest time before Marathon restarts a failed instance. A delay above 248 days stops Marathon from starting any task, so a
+   * `backoff` that can get there is an error.
    *
-   * Whole seconds, from 0 to 21427200.
+   * Whole seconds.
    *
    * @default - 5 minutes; 1 hour before Marathon 1.8
    */

@@ -12,6 +12,7 @@ import { MarathonPortDefinition } from "./application-fields";
 import { MarathonApplicationOptions } from "./application-options";
 import { containerFields } from "./container-definition";
 import { checkDefinition, checkHealthChecks, checkReadiness, healthCheckDefinition } from "./health-definition";
+import { checkLaunchDelay } from "./launch-delay";
 import { MarathonNetwork } from "./network";
 import { applicationWorkload, isPinnedByVolume, Workload } from "./placement/workload";
 import {
@@ -183,6 +184,8 @@ function resolveAsGiven(
     unreachableStrategy: unreachableStrategy(writer, options),
   });
   writer.checkFields(definition);
+  const { backoff, backoffFactor, maxLaunchDelay } = options;
+  checkLaunchDelay(writer, { backoff: backoff?.toSeconds(), backoffFactor, maxLaunchDelay: maxLaunchDelay?.toSeconds() });
 
   return {
     id,

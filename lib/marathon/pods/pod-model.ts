@@ -7,6 +7,7 @@ import { cniNetworksOf } from "../../workloads/placement/matching-agents";
 import { VolumeNeeds } from "../../workloads/placement/matching-disks";
 import { isolatorsIf } from "../../workloads/placement/needed-isolators";
 import { ApplicationModel, checkApplicationId, constraintDefinition } from "../applications/application-model";
+import { checkLaunchDelay } from "../applications/launch-delay";
 import { MarathonNetwork } from "../applications/network";
 import { Workload } from "../applications/placement/workload";
 import { checkKind, constraintOf } from "../files/application-file";
@@ -47,6 +48,7 @@ export function resolvePod(
   writer.checkFields(pod);
   const workload = podWorkload(file, { id, pool }, pod, api);
   checkPodRules(writer, pod, api.features);
+  checkLaunchDelay(writer, pod.scheduling?.backoff ?? {});
   workload.constraints?.forEach((constraint, index) => {
     const [fieldName, operator, value] = constraintDefinition(writer, constraint, api, workload);
     pod.scheduling.placement.constraints[index] = omitUndefined({ fieldName, operator, value });

@@ -71,9 +71,9 @@ export interface JobFields {
   readonly labels?: Record<string, string>;
 
   /**
-   * Longest time before Metronome retries a failed run. Its timer ends at 248 days.
+   * Longest time before Metronome retries a failed run.
    *
-   * Whole seconds, from 1 to 21427200.
+   * Whole seconds, at least 1.
    *
    * @default - 3600 seconds
    */

@@ -39,7 +39,7 @@ export function shareConditions(path: string, team: string, published: Published
     const problem = renderTemplate(`[${path}] ${property} must be in the share of the team ${team}, got "${value}"`);
     return {
       condition: `\${!can(${items}) || alltrue([for value in [${quotedTemplate(value)}] : ${isFree} || ${isCovered}])}`,
-      errorMessage: `${problem}; ${fix}. The share has: \${coalesce(join(", ", try(${items}, [])), "none")}`,
+      errorMessage: `${problem}; ${fix}. In ${list}, the share has: \${coalesce(join(", ", try(${items}, [])), "none")}`,
     };
   });
 }
@@ -58,7 +58,7 @@ function hostUses(team: string, { routing }: PublishedValues, { id, routes = [] 
       const value = host ?? `${publicLabel(id)}.${routing.publicDomain}`;
       return [{ ...common, value, list: "publicHosts", fix: "ask the platform to add it to publicHosts" }];
     }
-    const fix = `use a name that starts with ${team}- in Traefik's domain, or ask the platform to add it to hosts`;
+    const fix = `set internetFacing for a public host, use a name that starts with ${team}- in Traefik's domain, or ask the platform to add it to hosts`;
     return host === undefined ? [] : [{ ...common, value: host, list: "hosts", isFree: isDefault, fix }];
   });
 }

@@ -21,6 +21,7 @@ const FIXES: Readonly<Record<string, string | undefined>> = {
   dependencies: "combine the commands in one job, because a dependent job makes the releases of other jobs restart Metronome",
   user: "set USER in the image",
   readinessChecks: "use healthCheckPath",
+  "resourceLimits.unlimitedMem": `set resourceLimits.mem to at most ${TABLE.memLimitFactor} times mem`,
   "healthChecks.port": "use portIndex",
   "Secret.fromFile() in secretEnv": "use Secret.fromParameter()",
 };
@@ -55,19 +56,21 @@ export function checkTeamJob(path: string, team: string, props: TeamJobProps): v
 /** Checks a finished request against the table. */
 export function requestErrors(request: TeamAction, team: string): ErrorDetails[] {
   const isJob = request.action.endsWith("-job");
-  return [...violationsOf(request, team).map((each) => describe(each, isJob)), ...memLimitErrors(request)];
+  // The request repeats the ID of its definition.
+  const violations = violationsOf(request, team).filter(({ field }) => field !== "id");
+  return [...violations.map((each) => describe(each, isJob)), ...memLimitErrors(request)];
 }
 
 function describe({ field, must, got }: Violation, isJob: boolean): ErrorDetails {
   const [catalogue, method] = isJob ? [JOB_CATALOGUE, "addJob()"] : [CATALOGUE, "addApplication()"];
   const place = field.replace(/^(definition|job)\./, "");
   const property = catalogue.propertyOf(place);
-  if (must === undefined) {
-    return notAvailable(property, method);
+  if (must === undefined || got === "unlimited") {
+    return notAvailable(must === undefined ? property : "resourceLimits.unlimitedMem", method);
   }
   const units: Record<string, string | undefined> = { duration: " seconds", bytes: " MiB" };
   return {
-    what: `${property} of a team must ${must}${units[catalogue.row(place)?.type ?? ""] ?? ""}`,
+    what: `for a team, ${property} must ${must}${units[catalogue.row(place)?.type ?? ""] ?? ""}`,
     got,
     fix: `change it, or ask the platform to run this with its own ${method}`,
   };
@@ -77,7 +80,7 @@ function memLimitErrors(request: TeamAction): ErrorDetails[] {
   const definition = request.action === "deploy-application" ? request.definition : {};
   const { mem = CATALOGUE.defaultOf("mem"), resourceLimits } = definition as { mem?: number; resourceLimits?: { mem?: number } };
   const most = TABLE.memLimitFactor * Number(mem);
-  const what = `resourceLimits.mem of a team must be at most ${TABLE.memLimitFactor} times mem, which is ${most} MiB`;
+  const what = `for a team, resourceLimits.mem must be at most ${TABLE.memLimitFactor} times mem, which is ${most} MiB`;
   return (resourceLimits?.mem ?? 0) > most ? [{ what, got: resourceLimits?.mem, fix: "raise mem, or lower the limit" }] : [];
 }
 
@@ -119,7 +122,7 @@ function labelErrors({ id, labels = {} }: TeamApplicationProps): ErrorDetails[] 
   return Object.entries(labels)
     .filter(([name, value]) => reserved.test(name) && !isWholeMatch(sticky, `${name}=${value}`))
     .map(([got]) => ({
-      what: `labels of a team must not have the prefixes ${TABLE.reservedLabels.replaceAll("|", ", ")}`,
+      what: `for a team, labels must not have the prefixes ${TABLE.reservedLabels.replaceAll("|", ", ")}`,
       got,
       fix: /sticky/i.test(got)
         ? `for sticky cookies, set traefik.http.services.${route}_0.loadbalancer.sticky.cookie to "true"`

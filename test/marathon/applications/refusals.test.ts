@@ -30,6 +30,9 @@ test.each<[string, Partial<Options>]>([
   ['must be unique, got "a"', { networks: [MarathonNetwork.container("a"), MarathonNetwork.container("a")] }],
   ["percent-encoded", { fetch: [{ uri: "http://files.test/100%" }] }],
   ["must be at most 2147483647", { backoff: Duration.days(40_000) }],
+  ["at most 248 days with this backoff", { backoff: Duration.days(365), maxLaunchDelay: Duration.days(365) }],
+  ['got "249 days"', { backoffFactor: 1000, maxLaunchDelay: Duration.days(249) }],
+  ["healthChecks.interval", { healthChecks: [{ path: "/", interval: Duration.seconds(0) }] }],
   ["exclude each other", { container: { linuxInfo: { seccompProfileName: "x", seccompUnconfined: true } } }],
   ["allows only one instance", { ...SINGLE, instances: 2 }],
   ['can contain only * and web, got "slave_public"', { acceptedResourceRoles: ["*", "slave_public"] }],
@@ -38,6 +41,14 @@ test.each<[string, Partial<Options>]>([
   ["set options.mesosRole and authentication of the MarathonService", VOLUME],
 ])("rejects an application: %s", (message, options) => {
   expect(() => application({ ...WEB, ...options })).toThrow(message);
+});
+
+test.each([
+  { backoff: Duration.days(365) },
+  { maxLaunchDelay: Duration.days(365) },
+  { backoff: Duration.days(365), backoffFactor: 1000, maxLaunchDelay: Duration.days(248) },
+])("accepts a long delay that does not overflow Marathon's timer (%#)", (options) => {
+  expect(() => application({ ...WEB, ...options })).not.toThrow();
 });
 
 test("accepts roles and volumes that Marathon supports", () => {

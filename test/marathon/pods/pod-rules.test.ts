@@ -19,6 +19,7 @@ test.each([
   [{ healthCheck: { http, timeoutSeconds: 60 } }, {}, "must be less than intervalSeconds, which is 60, got 60"],
   [{ healthCheck: { http, tcp: http } }, {}, "exactly one of http, tcp, and exec"],
   [{ healthCheck: { tcp: { endpoint: "web" } } }, {}, 'got "web"; use http'],
+  [{}, { scheduling: { backoff: { backoff: 3e7, maxLaunchDelay: 3e7 } } }, "at most 248 days with this backoff"],
   [{ name: "Main" }, {}, "the names of containers"],
   [{ endpoints: [{ name: "a" }, { name: "a" }] }, {}, "the names of endpoints"],
   [{ endpoints: [{ name: "a", containerPort: 80 }] }, { networks: [{ mode: "host" }] }, "not allowed in the network mode host"],

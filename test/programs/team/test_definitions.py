@@ -132,7 +132,7 @@ class Fields(GuardCase):
             ("definition.container.portMappings[0].containerPort", 0, 65535),
             ("definition.healthChecks[0].intervalSeconds", 1, 2**31 - 1),
             ("definition.maxLaunchDelaySeconds", 0, LONGEST_TIMER),
-            ("job.run.maxLaunchDelay", 1, LONGEST_TIMER),
+            ("job.run.maxLaunchDelay", 1, 2**31 - 1),
             ("schedule.startingDeadlineSeconds", 1, LONGEST_TIMER),
         ]:
             self.assert_field(place, [least, most], [least - 1, most + 1, 1.5], f"be a whole number from {least} to {most}")
