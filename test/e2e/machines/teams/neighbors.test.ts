@@ -77,14 +77,13 @@ describeMachines("two teams on one agent, with real Mesos, Marathon, Metronome, 
   test("a killed instance returns within 30 seconds, while the other team uses the extreme of each number", async () => {
     await shop.deploy(server("neighbor"));
     await expect(blog.deploy(`${WORKING}\n${FAILING}`)).rejects.toThrow(/timed\s+out/);
-    const { queue } = JSON.parse(await platform.onMachine(LAST_MASTER, withMarathon("marathon /v2/queue")));
-    const waiting = { delay: expect.objectContaining({ overdue: false }) };
-    expect(queue).toEqual(
-      expect.arrayContaining([
-        expect.objectContaining({ ...waiting, app: expect.objectContaining({ id: "/blog/crash" }) }),
-        expect.objectContaining({ count: 1000 }),
-      ]),
-    );
+    // Marathon needs minutes to store so many instances.
+    await eventually(600, async () => {
+      const { queue } = JSON.parse(await platform.onMachine(LAST_MASTER, withMarathon("marathon /v2/queue")));
+      const entryOf = (id: string) => queue.find(({ app }: { app: { id: string } }) => app.id === id);
+      expect(["/blog/crash", "/blog/growing"].map((id) => entryOf(id).delay.timeLeftSeconds > 247 * 86400)).toEqual([true, true]);
+      expect(entryOf("/blog/most").count).toBe(1000);
+    });
 
     const seconds = await onAgent(`start=$(date +%s); docker kill $(containers shop_web | head -n 1) > /dev/null
       until [ "$(containers shop_web | wc -l)" = 2 ] || [ $(($(date +%s) - start)) -gt 300 ]; do sleep 0.5; done
