@@ -61,8 +61,8 @@ export class Service {
     }
   }
 
-  public async call(method: string, path: string, document?: object, undo?: HttpCall["undo"]): Promise<Answer> {
-    return answerOf(await this.send(path, { ...jsonCall(method, document), undo }));
+  public async call(method: string, path: string, document?: object): Promise<Answer> {
+    return answerOf(await this.send(path, jsonCall(method, document)));
   }
 
   /** Returns the document of a successful response, or `undefined` for HTTP 404. */

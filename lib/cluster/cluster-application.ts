@@ -69,6 +69,13 @@ export interface ClusterApplicationOptions extends MarathonApplicationSettings, 
   readonly dependencies?: IMarathonApplication[];
 
   /**
+   * Shell command that runs once before each release, such as a migration. See `releaseCommand` of `MarathonApplication`.
+   *
+   * @default - none
+   */
+  readonly releaseCommand?: string;
+
+  /**
    * Name of a role from `addTaskRole()` of the team, for a cluster from `fromClusterAttributes()`. Otherwise, use `taskRole` of the result.
    *
    * @default - a team's containers have no AWS credentials

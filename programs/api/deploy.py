@@ -23,7 +23,9 @@ from programs.api.frameworks.marathon_counts import restarts_pod
 from programs.api.frameworks.marathon_leader import Leader
 from programs.api.volumes.marathon_volumes import dropped_owners, require_consent
 from programs.api.releases.other_releases import OtherReleases
+from programs.api.releases.release_command import run_release_command
 from programs.api.releases.rollback import roll_back, working_version
+from programs.api.releases.watched_command import remove_run
 from programs.api.frameworks.step import Step, log, read_input
 from programs.shared.marathon_health import Blame, instance_counts, watch_seconds
 from programs.shared.owners import is_one_off
@@ -151,10 +153,13 @@ def deploy(step):
     step.allow_elections()
 
     wait_for_one_off_tasks(resource)
+    command = run_release_command(resource)
     rolls_back = step.config.get("rollback")
     previous = working_version(resource) if rolls_back else None
     blames, version = start_deployment(resource)
     differed = blames is not None
+    if command is not None:
+        remove_run(command)
 
     step.if_left = "a deployment of %s can still be open; %s. %s" % (resource.id, step.again, ELECTION_RISK) if differed else None
     # Without a version to return to, instances may fail until the timeout, for example while their database starts.

@@ -66,7 +66,7 @@ def program_input(share, asked):
     if is_job:
         built.update(stopCurrentJobRuns=asked.get("stopCurrentJobRuns", False))
     else:
-        built.update(kind="apps", force=False, merges=False)
+        built.update(kind="apps", force=False, merges=False, isOfTeam=True)
 
     if "job" in asked:
         built.update(job=complete_job(share, asked))
@@ -76,7 +76,6 @@ def program_input(share, asked):
             decided={asked["id"]: framework["decided"]},
             addresses={asked["id"]: asked.get("addresses", [])},
             autoscaled=[asked["id"]] if asked.get("autoscaled") else [],
-            isOfTeam=True,
             mayRefuseMarathon=share.get("mayRefuseMarathon", False),
         )
     return built

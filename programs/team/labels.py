@@ -7,6 +7,7 @@ import re
 from typing import Dict, List, Sequence
 
 from programs.api.aliases import Json
+from programs.api.releases.release_command import COMMAND_LABEL
 from programs.team.rules import is_whole_match, place_of, require, require_one_of
 from programs.team.table import TABLE
 
@@ -43,7 +44,7 @@ class RouteLabels(object):
             router = re.match(r"traefik\.http\.routers\.(%s)\.(rule|entrypoints|service)\Z" % self.route_name, name)
             if router:
                 routers.add(router.group(1))
-            elif not is_whole_match(sticky, name + "=" + self.labels[name]):
+            elif name != COMMAND_LABEL and not is_whole_match(sticky, name + "=" + self.labels[name]):
                 self._check_other(name)
 
         for name in sorted(routers):

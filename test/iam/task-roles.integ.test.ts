@@ -1,3 +1,5 @@
+import { execFileSync } from "node:child_process";
+import { join } from "node:path";
 import { runSimulation } from "@cloud-copilot/iam-simulate";
 import { OneOff } from "../../cli/commands/run/one-off";
 import { Service } from "../../cli/tasks/service";
@@ -73,6 +75,13 @@ test.each([
 ])("the role of /shop/api trusts `run %s` in the Mesos role %s: %s", async (id, role, expected) => {
   const { name } = new OneOff({} as Service, { id, role, env: { AWS_CONTAINER_CREDENTIALS_RELATIVE_URI: "/role" } }, ["true"]);
   expect(await canAssume("Shop", "First", `marathon:${name.slice(1).replaceAll("/", "_")}`)).toBe(expected);
+});
+
+test("the role of /shop/api trusts its releaseCommand", async () => {
+  const code = `from programs.api.releases.release_command import name_of_run
+print(name_of_run({"id": "/shop/api", "definition": {}}, None)[1:])`;
+  const name = execFileSync("python3", ["-B", "-c", code], { cwd: join(__dirname, "../.."), encoding: "utf8" }).trim();
+  expect(await canAssume("Shop", "First", `marathon:${name}`)).toBe(true);
 });
 
 test("a trust policy escapes a framework's name as agents do", () => {

@@ -97,6 +97,7 @@ const OF_APPLICATIONS: Choices = {
   fetch: [[], [{ uri: "https://example.com/a" }]],
   role: ["shop"],
   rollback: [false],
+  releaseCommand: ["./migrate 'é' ${A}", " "],
   autoscaled: [true],
 };
 

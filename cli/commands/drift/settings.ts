@@ -1,3 +1,4 @@
+import { hasReleaseCommand } from "../../../lib/contracts/programs/release-command";
 import { pythonProgram } from "../../../lib/bundler/program";
 import { scriptFor } from "../../../lib/contracts/programs/program-call";
 import type { JsonObject } from "../../../lib/workloads/definitions/definition-catalogue";
@@ -169,10 +170,12 @@ export async function repairSettings(
     const input = () => ({ ...clientOf(health, service, machine), ...definition.input, again: TRY_AGAIN });
     // Its progress shows the values that it replaces, and Systems Manager would store them.
     const script = `exec > /dev/null\n${scriptFor({ program: definition.program, input }, systemOf(machine))}`;
+    const { maxSeconds, seconds, definition: wanted } = definition.input;
+    const longest = (hasReleaseCommand(wanted) ? 2 : 1) * Number(maxSeconds ?? seconds);
     await operation.confirmLock();
     summary.note(subject, "sent again, and possibly not healthy");
     await withReminders(`restoring the ${subject} (${index + 1} of ${repairs.length})`, () =>
-      runScript(machine, script, { seconds: Number(definition.input.maxSeconds ?? definition.input.seconds) + 180 }),
+      runScript(machine, script, { seconds: longest + 180 }),
     ).catch(({ message }: Error) => {
       throw new Failure(`cannot restore the ${subject}: ${message}`, "correct this, and run the command again to continue");
     });

@@ -1,5 +1,5 @@
 import { Undo } from "../../tasks/relay-messages";
-import { documentOf, Service } from "../../tasks/service";
+import { documentOf, jsonCall, Service } from "../../tasks/service";
 import { Task, taskPattern } from "../../tasks/task";
 import { statusOf } from "./result";
 import { requestStart, Run } from "./run";
@@ -30,7 +30,7 @@ export class JobRun implements Run {
   }
 
   public async start(undo: Undo): Promise<string> {
-    const answer = await requestStart(this, `/v1/jobs/${this.job}/runs`, undo);
+    const answer = await requestStart(this, `/v1/jobs/${this.job}/runs`, { ...jsonCall("POST"), undo });
     this.id = documentOf<{ id: string }>("Metronome", answer).id;
     return taskPattern(this.job, this.id);
   }

@@ -3,37 +3,24 @@ import { CREDENTIALS_VARIABLE, ONE_OFF_SUFFIX_LENGTH, oneOffPrefix } from "../..
 import { shellQuote } from "../../../lib/machine/files/formats";
 import { Failure } from "../../failure";
 import { Undo } from "../../tasks/relay-messages";
-import { Answer, documentOf, Service } from "../../tasks/service";
+import { Answer, documentOf, jsonCall, Service } from "../../tasks/service";
 import { Task, taskPattern } from "../../tasks/task";
 import { printable } from "../../terminal/escape";
 import { statusOf, UnknownResult } from "./result";
 import { requestStart, Run } from "./run";
 
-/** The parts of Marathon's definition of an application that need more than a copy. */
-export interface Application extends Readonly<Record<string, unknown>> {
+/** The parts of Marathon's definition of an application that the command reads itself. */
+export interface Application {
   readonly id: string;
   readonly role?: string;
   readonly env?: Readonly<Record<string, unknown>>;
-  readonly networks?: ReadonlyArray<{ readonly mode?: string }>;
-  readonly container?: {
-    readonly volumes?: readonly object[];
-    readonly docker?: { readonly parameters?: ReadonlyArray<{ readonly key: string }> };
-  };
+  readonly container?: { readonly volumes?: readonly object[] };
 }
-
-/** What the command needs to run like the application. Labels, ports, and checks would bring traffic, or end it. */
-const COPIED = [
-  ...["env", "secrets", "user", "fetch", "networks", "constraints", "role", "acceptedResourceRoles"],
-  ...["cpus", "mem", "disk", "gpus", "resourceLimits", "taskKillGracePeriodSeconds"],
-];
-
-/** These options of Docker would take the application's name, address, or ports, or repeat the command. */
-const OWN_PARAMETERS = /^(name|publish|publish-all|ip6?|net(work)?-alias|restart|entrypoint|label(-file)?)$/;
 
 /** Since 1.8, Marathon keeps an instance when its task ends, and counts its tasks at the end of their IDs. */
 export const FIRST_ATTEMPT = "._app.1";
 
-const BACKOFF_SECONDS = 3600;
+const REFUSAL = "echo 'mesos-constructs: only the first task runs the command' >&2; exit 1";
 
 /** A temporary application with one instance. Marathon restarts its task, but only the first one runs the command. */
 export class OneOff implements Run {
@@ -60,7 +47,8 @@ export class OneOff implements Run {
   }
 
   public async start(undo: Undo): Promise<string> {
-    const answer = await requestStart(this, "/v2/apps", undo, this.definition);
+    const oneOff = [this.application, this.name, `exec ${this.words.map(shellQuote).join(" ")}`, REFUSAL] as const;
+    const answer = await requestStart(this, "/v2/apps", { ...jsonCall("POST", {}), oneOff, undo });
     if (answer.status >= 400 && answer.status < 500 && answer.status !== 401) {
       throw new Failure(`Marathon rejected ${this.name}: ${this.reasonIn(answer)}`, "correct this, and run the command again");
     }
@@ -82,30 +70,6 @@ export class OneOff implements Run {
 
   public async stop(): Promise<void> {
     await this.service.callIfPresent("DELETE", this.undo.path);
-  }
-
-  private get definition(): object {
-    const { id, container, networks = [] } = this.application;
-    const isOnHost = networks.every(({ mode }) => mode === "host");
-    const docker = container?.docker && {
-      ...container.docker,
-      parameters: container.docker.parameters?.filter(({ key }) => !OWN_PARAMETERS.test(key)),
-    };
-    const refusal = "echo 'mesos-constructs: only the first task runs the command' >&2; exit 1";
-    return {
-      ...Object.fromEntries(COPIED.map((field) => [field, this.application[field]])),
-      id: this.name,
-      cmd: `case "$MESOS_TASK_ID" in *${FIRST_ATTEMPT}) exec ${this.words.map(shellQuote).join(" ")} ;; esac; ${refusal}`,
-      instances: 1,
-      labels: { "traefik.enable": "false", "mesos-constructs.run": id },
-      // Without these lists, Marathon adds a port.
-      portDefinitions: isOnHost ? [] : undefined,
-      container: container && { ...container, docker, portMappings: isOnHost ? undefined : [] },
-      // The replacement of an unreachable instance would have a first task again.
-      unreachableStrategy: "disabled",
-      backoffSeconds: BACKOFF_SECONDS,
-      maxLaunchDelaySeconds: BACKOFF_SECONDS,
-    };
   }
 
   /** Marathon can quote the definition, with its secrets. */

@@ -1,6 +1,6 @@
 import { parseJson } from "../../parse-json";
-import { Undo } from "../../tasks/relay-messages";
-import { Answer, Service } from "../../tasks/service";
+import { HttpCall, Undo } from "../../tasks/relay-messages";
+import { Answer, answerOf, Service } from "../../tasks/service";
 import { Task } from "../../tasks/task";
 import { UnknownResult } from "./result";
 
@@ -23,9 +23,12 @@ export interface Run {
 }
 
 /** Sends the request that starts a run. Without a clear answer, it can have succeeded. */
-export async function requestStart({ service, name }: Run, path: string, undo: Undo, document?: object): Promise<Answer> {
+export async function requestStart({ service, name }: Run, path: string, call: HttpCall): Promise<Answer> {
   const unknown = (reason: string) => new UnknownResult(name, `${service.name} can have started it (${reason})`);
-  const answer = await service.call("POST", path, document, undo).catch(({ message }: Error) => Promise.reject(unknown(message)));
+  const answer = await service
+    .send(path, call)
+    .then(answerOf)
+    .catch(({ message }: Error) => Promise.reject(unknown(message)));
   if (answer.status >= 500) {
     throw unknown(`HTTP ${answer.status}`);
   }

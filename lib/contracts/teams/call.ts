@@ -1,4 +1,5 @@
 import { program } from "../../bundler/program";
+import { hasReleaseCommand } from "../programs/release-command";
 import { teamDocumentName, teamParameterName } from "./published";
 import { Probe, TeamRequest } from "./request";
 
@@ -33,8 +34,11 @@ const SPARE_SECONDS = 1800;
 
 /** The variables of `TEAM_REQUEST`, without the compressed requests and those of the AWS CLI. */
 export function requestVariables({ clusterName, teamName }: TeamNames, request: TeamAction): Record<string, string> {
-  // A rollback can take as long as its release.
-  const seconds = request.action === "deploy-application" ? 2 * (request.maxSeconds ?? request.seconds) : request.seconds;
+  // A rollback can take as long as its release, and so can its command.
+  const seconds =
+    request.action === "deploy-application"
+      ? (hasReleaseCommand(request.definition) ? 3 : 2) * (request.maxSeconds ?? request.seconds)
+      : request.seconds;
   return {
     PARAMETER: teamParameterName(clusterName, teamName),
     DOCUMENT: teamDocumentName(clusterName, teamName),

@@ -15,6 +15,7 @@ import type { IMarathonService } from "../marathon-service";
 import { ADDRESS, checkApplicationMaps, resolveApplication } from "./application-model";
 import { MarathonApplicationOptions } from "./application-options";
 import { deploy, fileOptions, MarathonDeploymentOptions, MarathonFileOptions } from "./marathon-deployment";
+import { withReleaseCommand } from "./release-command";
 import { firstTcpHost, firstUrl } from "./routes/application-urls";
 
 /** An application of a Marathon service: one of the library's, or an existing one. */
@@ -53,6 +54,17 @@ export interface MarathonApplicationProps extends MarathonApplicationOptions, Ma
    * @default - none
    */
   readonly dependencies?: IMarathonApplication[];
+
+  /**
+   * Shell command that runs once before each release, including the first, such as `python manage.py migrate`. It has the new image, variables,
+   * secrets, role, and pool. If it fails, the running version stays untouched, and the deployment fails with the command's last lines.
+   *
+   * It does not run for a rollback, or for a change of only `instances`. A repeated deployment can run it again. It gets as much time as the
+   * release, see `timeout`. The image needs `/bin/sh`, which replaces its entry point.
+   *
+   * @default - none
+   */
+  readonly releaseCommand?: string;
 }
 
 /**
@@ -145,7 +157,7 @@ export class MarathonApplication extends Construct implements IMarathonApplicati
     const { path } = this.node;
     const api = requireApi(this, marathon);
     const { dependencies: fromFile = [] } = filePartsOf(props);
-    const application = resolveApplication(path, props, api, [
+    const application = resolveApplication(path, withReleaseCommand(path, props, api.version), api, [
       ...dependencies.map(({ applicationId }) => applicationId),
       ...fromFile,
     ]);

@@ -1,4 +1,5 @@
 import { Construct } from "constructs";
+import { hasReleaseCommand } from "../../contracts/programs/release-command";
 import { checkLater } from "../../core/check-later";
 import type { Duration } from "../../core/duration";
 import { ITerraformDependable, TerraformResource } from "../../core/terraform";
@@ -225,7 +226,7 @@ export function deploy(
     }),
     described: () => ({ definition: kind === "groups" ? inOrderOfIds(definition) : definition, autoscaled: scaled }),
     seconds,
-    maxSeconds,
+    maxSeconds: hasReleaseCommand(definition) ? 2 * (maxSeconds ?? seconds) : maxSeconds,
     // Only the deployment of a group can remove applications.
     readsConsent: kind === "groups",
     removal: { input: common, path: `/v2/${kind}${id}?force=true` },

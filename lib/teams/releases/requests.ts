@@ -7,14 +7,14 @@ export interface Requests {
   remove(deployment: Deployment): RemoveApplication | RemoveJob;
 }
 
-interface ApplicationInput extends Pick<DeployApplication, "path" | "definition" | "rollback"> {
+interface ApplicationInput extends Pick<DeployApplication, "path" | "definition" | "maxSeconds" | "rollback"> {
   readonly addresses: Readonly<Record<string, string[]>>;
   readonly autoscaled?: readonly string[];
 }
 
 export const APPLICATION_REQUESTS: Requests = {
-  deploy({ id, seconds, maxSeconds, spreads, input }) {
-    const { path, definition, rollback, addresses, autoscaled } = input() as ApplicationInput;
+  deploy({ id, seconds, spreads, input }) {
+    const { path, definition, maxSeconds, rollback, addresses, autoscaled } = input() as ApplicationInput;
     return {
       action: "deploy-application",
       id,

@@ -16,6 +16,7 @@ from typing import Any, Callable, Dict, List
 from programs.cli.relay.channel import Channel, session_channel
 from programs.cli.relay.logins import open_as
 from programs.cli.relay.undo import Undo
+from programs.shared.one_off import one_off_definition
 
 # Commands send a message every ten seconds.
 SILENT_SECONDS = 90
@@ -74,6 +75,8 @@ class Exchange(object):
         # type: () -> None
         request, whole = self.request, None
         body = base64.b64decode(request["body"]) if "body" in request else None
+        if "oneOff" in request:
+            body = json.dumps(one_off_definition(*request["oneOff"])).encode("ascii")
         try:
             response = open_as(request["client"], request["method"], request["url"], body, request.get("headers"))
             if self.undo and response.getcode() < 300:

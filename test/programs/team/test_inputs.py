@@ -5,7 +5,7 @@ from shop import POOL, PROCESSES, ROLE_VARIABLES, SCHEDULE, SHARE, application_r
 
 from programs.team.inputs import program_input
 
-MARATHON = {"endpoints": [ENDPOINT], "comparison": {"of": "marathon"}, "kind": "apps", "force": False, "merges": False}
+MARATHON = {"endpoints": [ENDPOINT], "comparison": {"of": "marathon"}, "kind": "apps", "force": False, "merges": False, "isOfTeam": True}
 METRONOME = {"endpoints": ["http://metronome.invalid"], "comparison": {"of": "metronome"}}
 LOGS = [{"key": "log-driver", "value": "awslogs"}]
 LIMITED = {"image": "shop:1", "parameters": [PROCESSES]}
@@ -20,7 +20,6 @@ class Inputs(ProgramCase):
             "decided": {"/shop/api": ["cpus"]},
             "addresses": {"/shop/api": ["https://shop.corp"]},
             "autoscaled": ["/shop/api"],
-            "isOfTeam": True,
             "mayRefuseMarathon": False,
         }
         self.assertEqual(program_input(SHARE, request), {**copied, **MARATHON, **added})

@@ -25,7 +25,7 @@ def router(**fields: str) -> Json:
 
 class Labels(ProgramCase):
     def test_reserves_the_labels_of_the_platform_in_any_letter_case(self):
-        self.assertIsNone(refusal({"owner": "shop", "not.traefik": "a", "team:owner": "a"}))
+        self.assertIsNone(refusal({"owner": "shop", "not.traefik": "a", "team:owner": "a", "mesos-constructs.releaseCommand": "migrate"}))
         self.assertEqual(refusal({"a b": ""}), "a b must be named with up to 400 ASCII characters, without spaces")
 
         for name in [

@@ -4,7 +4,7 @@ from typing import Any
 from program_case import LOST, ProgramCase, in_turn, new_step
 from shop import BRIDGE, POOL, PREFIX, PROCESSES, SHARE, Json, container
 
-from programs.team.runs import one_off_definition, run_command, run_job
+from programs.team.runs import run_command, run_job, team_run_definition
 
 ASKED = {"id": "/shop/api", "suffix": "0123abcd", "command": ["migrate"]}
 RUN = "/shop/run-0123abcd"
@@ -44,6 +44,7 @@ class Definition(ProgramCase):
         application = {
             **copied,
             "env": {"A": "b"},
+            "id": "/shop/api",
             "user": "root",
             "instances": 4,
             "labels": {"traefik.enable": "true"},
@@ -52,7 +53,7 @@ class Definition(ProgramCase):
             "container": container(docker={**docker, "privileged": True}, volumes=[{"hostPath": "/"}]),
         }
 
-        definition = one_off_definition(SHARE, ASKED, application)
+        definition = team_run_definition(SHARE, ASKED, application)
         del definition["cmd"]
         self.assertEqual(
             definition,
@@ -74,14 +75,14 @@ class Definition(ProgramCase):
     def test_variables_get_the_prefix_only_once(self):
         released = container(docker={"image": "shop:1", "parameters": [PREFIX]})
         application = {**APPLICATION, "container": released, "env": {"team_A": "a", "team_team_B": "b", "BY_HAND": "c"}}
-        env = one_off_definition(SHARE, ASKED, application)["env"]
+        env = team_run_definition(SHARE, ASKED, application)["env"]
         self.assertEqual(env, {"team_A": "a", "team_team_B": "b", "team_BY_HAND": "c"})
 
     def test_pulls_only_if_the_application_does(self):
-        self.assertIs(one_off_definition(SHARE, ASKED, APPLICATION)["container"]["docker"]["forcePullImage"], False)
+        self.assertIs(team_run_definition(SHARE, ASKED, APPLICATION)["container"]["docker"]["forcePullImage"], False)
 
     def in_shell(self, command):
-        script = one_off_definition(SHARE, {**ASKED, "command": command}, APPLICATION)["cmd"]
+        script = team_run_definition(SHARE, {**ASKED, "command": command}, APPLICATION)["cmd"]
         variables = {"MESOS_TASK_ID": "run._app.1", "PATH": "/usr/bin:/bin"}
         result = subprocess.run(["sh", "-c", script], env=variables, capture_output=True, text=True)
         return result.returncode, result.stdout + result.stderr
@@ -108,14 +109,14 @@ class Commands(ProgramCase):
             REMOVE_RUN: {},
             **answers,
         }
-        return run_command(new_step(id="/shop/api"), SHARE, ASKED)
+        return run_command(new_step(id="/shop/api", isOfTeam=True), SHARE, ASKED)
 
     def requests(self) -> list[str]:
         return [request for request, _ in self.writes]
 
     def test_starts_waits_and_removes(self):
         self.assertEqual(self.command({}), 0)
-        self.assertEqual(self.writes, [(START_RUN, one_off_definition(SHARE, ASKED, APPLICATION)), (REMOVE_RUN, None)])
+        self.assertEqual(self.writes, [(START_RUN, team_run_definition(SHARE, ASKED, APPLICATION)), (REMOVE_RUN, None)])
         self.assertEqual(self.printed(), ["mesos-constructs: log streams shop_run-0123abcd."])
 
     def test_returns_the_status_of_a_failed_command(self):

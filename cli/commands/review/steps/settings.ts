@@ -1,3 +1,4 @@
+import { RELEASE_COMMAND_LABEL } from "../../../../lib/contracts/programs/release-command";
 import { DESCRIPTION_KEY } from "../../../../lib/contracts/stack/description-key";
 import type { SettingDescription } from "../../../../lib/contracts/stack/setting-description";
 import type { TeamRequest } from "../../../../lib/contracts/teams/request";
@@ -128,6 +129,17 @@ const METRONOME_RESTARTS: Consequence = {
   text: say`A different job has dependencies, so Metronome's leader can restart. Active runs continue.`,
 };
 
+/** The library derives the strategy and a constraint from the number of instances. */
+function ofReleaseCommand(values: Value, keys: readonly string[]): Consequence[] {
+  const command = parseJson<Record<string, string> | null>(values.get("labels").text)?.[RELEASE_COMMAND_LABEL];
+  const onlyScales = keys.includes("instances") && keys.every((key) => /^(instances|upgradeStrategy|constraints)$/.test(key));
+  if (command === undefined || onlyScales) {
+    return [];
+  }
+  const shown = values.get("labels").isSensitive ? "(sensitive)" : command;
+  return [{ text: say`Its releaseCommand runs first: ${shown}` }];
+}
+
 function withConsequences(first: Phrase, consequences: readonly Consequence[]): Pick<Step, "text" | "risks"> {
   return {
     text: joined([first, ...consequences.map(({ text }) => text)], " "),
@@ -182,6 +194,7 @@ function deploymentStep(
   const first = isNew ? say`Deploy the new ${name}.` : say`Deploy ${name}.`;
   const restartsMetronome = !isNew && subjectOf(cleanup) === "job" && dependentJobs.some((job) => job !== step);
   const consequences = [
+    ...ofReleaseCommand(values.after, keys),
     ...ofChange(removal ?? cleanup?.removal, values, keys),
     ...(restartsMetronome ? [METRONOME_RESTARTS] : []),
   ];

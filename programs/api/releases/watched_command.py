@@ -1,0 +1,101 @@
+"""Runs a command once, and learns its exit status from Marathon alone, because Marathon's machines need no credentials for Mesos."""
+
+import re
+from typing import Optional, Sequence
+
+from programs.api.aliases import Json
+from programs.api.frameworks.framework_client import Unavailable
+from programs.api.frameworks.marathon_client import MarathonResource
+from programs.api.frameworks.step import log
+from programs.shared.one_off import FIRST_ATTEMPT, one_off_definition
+
+# Marathon remembers only failed tasks, so a success ends with this status.
+SUCCESS_STATUS = 199
+SCRIPT = "(exec %(words)s); status=$?; case $status in 0) exit %(success)d ;; %(success)d) exit 1 ;; esac; exit $status"
+
+# The task's agent can return with the command still running.
+LOST_STATES = ("TASK_UNREACHABLE", "TASK_LOST", "TASK_UNKNOWN", "TASK_GONE_BY_OPERATOR")
+
+
+class Outcome(object):
+    """How the command has ended. Without a `status`, `reason` says why it is unknown."""
+
+    def __init__(self, status=None, reason="", failure=None, may_still_run=False):
+        # type: (Optional[int], str, Optional[Json], bool) -> None
+        self.status = status
+        self.reason = reason
+        self.failure = failure
+        self.may_still_run = may_still_run
+
+
+def watched_definition(application, name, words):
+    # type: (Json, str, Sequence[str]) -> Json
+    """Later tasks only wait, because their failure would replace that of the first."""
+    quoted = " ".join("'%s'" % word.replace("'", "'\\''") for word in words)
+    return one_off_definition(application, name, SCRIPT % {"words": quoted, "success": SUCCESS_STATUS}, "exec sleep 86400")
+
+
+def read_run(run):
+    # type: (MarathonResource) -> Optional[Json]
+    return run.read(("tasks", "lastTaskFailure"))
+
+
+def start_run(run, definition):
+    # type: (MarathonResource, Json) -> None
+    """Returns once Marathon has an application with this ID."""
+    while True:
+        try:
+            status, response = run.call("POST", "/v2/apps", definition)
+        except Unavailable as reason:
+            run.step.wait_for_leader(str(reason))
+            continue
+        # After a lost response, the application exists already.
+        if status == 201 or run.read() is not None:
+            return
+        if status != 409 and (status != 403 or "deployments" not in response.get("message", "")):
+            # The text of an error can quote the application's secrets.
+            run.step.fail("Marathon rejected %s with HTTP %d, so the command has not run" % (run.id, status))
+        run.step.log_and_wait("%s waits for the end of an earlier deployment" % run.id)
+
+
+def outcome_of(name, current):
+    # type: (str, Optional[Json]) -> Optional[Outcome]
+    """None while the command runs, or waits for its start. `current` is the result of `read_run()`."""
+    if current is None:
+        return Outcome(reason="%s was removed" % name)
+
+    tasks, failure = current.get("tasks", []), current.get("lastTaskFailure")
+    # Marathon can still have the failure of an earlier application with this ID.
+    if failure and failure.get("version") != current.get("version"):
+        failure = None
+    if any(task.get("state") in LOST_STATES for task in tasks):
+        return Outcome(reason="the agent of %s is unreachable" % name, may_still_run=True)
+    if any(task["id"].endswith(FIRST_ATTEMPT) and task.get("state") == "TASK_RUNNING" for task in tasks):
+        return None
+
+    if failure:
+        found = re.match(r"\w+ exited with status ([1-9][0-9]*)\Z", failure.get("message", ""))
+        if found and failure["taskId"].endswith(FIRST_ATTEMPT):
+            return Outcome(0 if int(found.group(1)) == SUCCESS_STATUS else int(found.group(1)), failure=failure)
+        reason = "the task of %s has ended with %s, and without an exit status" % (name, failure["state"])
+        return Outcome(None, reason, failure, failure["state"] in LOST_STATES)
+    if any(not task["id"].endswith(FIRST_ATTEMPT) for task in tasks):
+        return Outcome(reason="the task of %s was killed" % name)
+    return None
+
+
+def remove_run(run):
+    # type: (MarathonResource) -> None
+    """A failure here must not hide the result."""
+    for _ in range(len(run.endpoints) + 1):
+        try:
+            if run.call("DELETE", run.path + "?force=true")[0] in (200, 202, 404):
+                return
+        except Unavailable:
+            continue
+    log("could not remove %s; %s" % (run.id, how_to_delete(run)))
+
+
+def how_to_delete(run):
+    # type: (MarathonResource) -> str
+    return "ask the platform to delete it" if run.step.config.get("isOfTeam") else "delete it in Marathon's UI"
