@@ -40,7 +40,7 @@ cluster.addApplication("Least", {
 });
 cluster.addJob("Print", { ${IMAGE}, args: ["/usr/bin/printenv", "CURL_HOME"], env: ${JSON.stringify(STEERING_VARIABLES)} });
 cluster.addJob("Retry", {
-  ${IMAGE}, cmd: "exit 1", cpus: 0.01, mem: Size.mebibytes(32), maxLaunchDelay: forever, taskKillGracePeriod: Duration.hours(1),
+  ${IMAGE}, cmd: "exit 1", stopCurrentJobRuns: true, cpus: 0.01, mem: Size.mebibytes(32), maxLaunchDelay: forever, taskKillGracePeriod: Duration.hours(1),
   restart: { policy: mesos.MetronomeRestartPolicy.ON_FAILURE, activeDeadline: forever },
   schedule: { cron: "* * * * *", startingDeadline: timer, concurrencyPolicy: mesos.MetronomeConcurrencyPolicy.FORBID },
 });`;
