@@ -7,6 +7,7 @@ import { setTimeout } from "timers/promises";
 import { installFake } from "../../fakes/fake-programs";
 import { installAwsCli } from "../../support/aws/aws-cli";
 import { Machine } from "../../support/machine";
+import { INTERNET } from "../../support/machine/internet";
 import { AppliedResource } from "../../support/plan/plan";
 import { appliedVpc } from "../../support/plan/planned-vpc";
 import { Ended, Project } from "../../support/projects/project";
@@ -21,6 +22,9 @@ export interface ReplacementHooks {
 }
 
 export type Run = (...args: readonly string[]) => Promise<Ended>;
+
+/** For `beforeAws`. It sends requests for parameters to the AWS that the machines ask. */
+export const PARAMETER_STORE = `case " $* " in *" ssm "*) export AWS_ACCESS_KEY_ID=setup; set -- --endpoint-url https://${INTERNET.aws} --no-verify-ssl "$@" ;; esac`;
 
 /** The computer of an operator, with the command, real Terraform, and the real AWS CLI. The bench boots the instances that Terraform creates. */
 export class Operator {

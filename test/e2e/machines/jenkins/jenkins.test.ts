@@ -4,7 +4,7 @@ import { describeWithTerraform } from "../../../support/embedded-aws";
 import { eventually } from "../../../support/eventually";
 import { describeMachines, vendorRepository } from "../../../support/machine";
 import { temporaryFolder } from "../../../support/tools";
-import { Operator } from "../operator";
+import { Operator, PARAMETER_STORE } from "../operator";
 import { Platform, startWithSecrets } from "../patch-day/platform";
 import { Scenario, Session } from "../patch-day/session";
 import { DOMAIN } from "../security/closed-cluster";
@@ -35,7 +35,7 @@ function describeJenkins(isClosed: boolean): void {
       [PASSWORD.parameter]: PASSWORD.value,
       [TEAM_SECRET.parameter]: TEAM_SECRET.value,
     });
-    operator = new Operator(platform.running);
+    operator = new Operator(platform.running, PARAMETER_STORE);
     const url = isClosed ? `https://jenkins-1.${DOMAIN}:8080` : "http://127.0.0.1:8080";
     jenkins = new JenkinsClient(onJenkins, url, PASSWORD.value, isClosed ? "--cacert /etc/mesos/tls/jenkins/authority.pem" : "");
     await platform.running.bench.keepingLogs("first update", () => platform.running.deploy({ rack: "a" }));

@@ -1,8 +1,7 @@
 import { X509Certificate } from "crypto";
 import { eventually } from "../../../support/eventually";
-import { INTERNET } from "../../../support/machine/internet";
 import { printFigure } from "../figures";
-import { Operator, Run } from "../operator";
+import { Operator, PARAMETER_STORE, Run } from "../operator";
 import { RunningCluster } from "../running-cluster";
 import { AUTHORITY, DOMAIN, startTask } from "./closed-cluster";
 
@@ -15,9 +14,6 @@ export interface RotationProps {
 
 const NODES = ["node-1", "node-2", "node-3"];
 const AGENT = "agents-0001";
-
-/** Sends requests for parameters to the AWS that the machines ask. */
-const PARAMETER_STORE = `case " $* " in *" ssm "*) export AWS_ACCESS_KEY_ID=setup; set -- --endpoint-url https://${INTERNET.aws} --no-verify-ssl "$@" ;; esac`;
 
 /** Tests of `rotate`. They need a cluster without tasks. */
 export function describeRotation(props: () => RotationProps): void {
