@@ -4,6 +4,7 @@ import { canGoBack, stagesIn } from "../contracts/voters/stages";
 import { lastingPath } from "../core/lasting-path";
 import { mapTexts } from "../core/plain-object";
 import { ref, TerraformLocal, TerraformResource, TerraformStack, Token } from "../core/terraform";
+import { terraformAddress } from "../terraform/dependencies";
 import { waitForEarlyCheck } from "../terraform/early-check";
 import { JsonPasses } from "../terraform/json-passes";
 import { lazyValue } from "../terraform/template";
@@ -11,7 +12,7 @@ import { escapeTemplate } from "../terraform/template-text";
 import { Asset } from "./asset";
 import { comparison, local, refusal } from "./comparison";
 import { acceptedLosses, howToConsent, lossName } from "./consent";
-import { Entries, Entry, StackJson } from "./entries";
+import { digest, Entries, Entry, StackJson } from "./entries";
 import { PinnedValue, PinnedValueProps } from "./pinned-value";
 import { pagesOf, parameterValues, RecordStore, StoreLocation } from "./record-store";
 
@@ -87,6 +88,33 @@ export class StackRecord extends Construct {
   /** Adds a condition that needs no entry, because the planned resources show the loss. It is called during synthesis. */
   public require(condition: () => Condition | Condition[]): void {
     this.conditions.push(condition);
+  }
+
+  /**
+   * Adds conditions that apply only while the plan runs a step: for the first time, for a change, or after its failure.
+   *
+   * @param name tells this step from the others
+   * @param conditions called during synthesis
+   */
+  public requireBefore(step: TerraformResource, name: string, conditions: () => Condition[]): void {
+    const id = `${RECORD_NAME}_step_${digest(name)}`;
+    const marker = new TerraformResource(this, id, { terraformResourceType: "terraform_data" });
+    marker.overrideLogicalId(id);
+    // The marker keeps the time of the plan that has created it.
+    marker.addOverride("input", "${plantimestamp()}");
+    const whileRunning = ({ condition, error_message }: Condition) => ({
+      condition: `\${self.input != plantimestamp() || (${condition.slice("${".length, -"}".length)})}`,
+      error_message,
+    });
+    const lifecycle = () => {
+      const postcondition = this.resources === undefined ? [] : conditions().map(whileRunning);
+      return {
+        ignore_changes: ["input"],
+        replace_triggered_by: [terraformAddress(step)],
+        ...(postcondition.length > 0 && { postcondition }),
+      };
+    };
+    marker.addOverride("lifecycle", lazyValue(lifecycle));
   }
 
   private get assets(): Asset[] {

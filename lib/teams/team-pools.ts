@@ -4,20 +4,13 @@ import { ErrorDetails } from "../core/errors";
 import { isAcknowledged } from "../core/warnings";
 import { IMesosAgentPool } from "../mesos";
 import { metadataReach } from "../mesos/security/container-metadata";
-import { recordedEntries } from "../record/comparison";
-import { lossName } from "../record/consent";
-import { digest } from "../record/entries";
-import { refuseInterruption } from "../record/interruption";
-import { Condition, StackRecord } from "../record/stack-record";
-import { escapeTemplate } from "../terraform/template-text";
-import { canEverRun, TaskNeeds } from "../workloads/needs/task-needs";
+import { TaskNeeds } from "../workloads/needs/task-needs";
 import { fewestValues } from "../workloads/placement/agent-values";
 
 const VARIABLE_PREFIX = "team_";
 const WITHOUT_PREFIX = "team-variables-reach-agent";
-const KIND = "pools of a team";
 
-/** The pools of a team. It checks that they can keep the team in its share, and that none is taken from its running tasks. */
+/** The pools of a team. It checks that they can keep the team in its share. */
 export class TeamPools {
   public constructor(
     private readonly team: Construct,
@@ -28,30 +21,19 @@ export class TeamPools {
 
     const withoutPool = { what: "a team requires an agent pool with Docker", fix: "add such a pool, or set `pool` to one" };
     checkLater(team, () => ({
-      errors: this.current.length === 0 ? [withoutPool] : this.current.map((pool) => this.errorOf(pool)),
+      errors: this.needs.currentPools.length === 0 ? [withoutPool] : this.needs.currentPools.map((pool) => this.errorOf(pool)),
     }));
-
-    const record = StackRecord.of(team);
-    record.protect(() => [
-      { rule: "informs", kind: KIND, owner: team, loss: "", parts: this.current.map((pool) => lossName(pool)) },
-    ]);
-    record.require(() => needs.masters._pools.all.flatMap((pool) => (needs.pools.includes(pool) ? [] : this.refuseLossOf(pool))));
   }
 
   /** Complete during synthesis. */
   public get hasSeveralZones(): boolean {
-    const agents = this.current.filter(({ _nodes }) => _nodes !== undefined).map((pool) => ({ pool }));
+    const agents = this.needs.currentPools.filter(({ _nodes }) => _nodes !== undefined).map((pool) => ({ pool }));
     return (fewestValues(agents, "zone") ?? 0) > 1;
   }
 
   /** Complete during synthesis. */
   public get variablePrefix(): string {
-    return isAcknowledged(this.team, WITHOUT_PREFIX) && !this.current.every(removesPrefix) ? "" : VARIABLE_PREFIX;
-  }
-
-  /** Those that get the next release. */
-  private get current(): IMesosAgentPool[] {
-    return this.needs.pools.filter((pool) => canEverRun(pool, this.needs.requirements));
+    return isAcknowledged(this.team, WITHOUT_PREFIX) && !this.needs.currentPools.every(removesPrefix) ? "" : VARIABLE_PREFIX;
   }
 
   private errorOf(pool: IMesosAgentPool): ErrorDetails | undefined {
@@ -70,19 +52,6 @@ export class TeamPools {
       };
     }
     return undefined;
-  }
-
-  /** The team's tasks move only with its next deployment, which the platform's plan cannot see. */
-  private refuseLossOf(pool: IMesosAgentPool): Condition[] {
-    const entries = recordedEntries(KIND, lossName(this.team));
-    const path = escapeTemplate(pool.node.path);
-    return refuseInterruption({
-      owner: this.team,
-      consent: "pools",
-      when: `anytrue([for entry in ${entries} : contains(keys(entry.parts), "${digest(lossName(pool))}")])`,
-      harm: `take the roles, the images, and the connections from the team's running tasks on ${path}`,
-      advice: `Add ${path} to formerPools of the team, as in formerPools: [cluster.agents], and remove it after the team's next deployment.`,
-    });
   }
 }
 

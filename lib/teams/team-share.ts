@@ -47,12 +47,6 @@ export function resolveShare(team: Construct, props: MesosTeamProps): { owned: O
     throw new ConfigurationError(path, { what, got: metronome.node.path, fix: "create one team for each cluster" });
   }
 
-  const foreign = props.formerPools?.find((pool) => !marathon.masters._pools.all.includes(pool));
-  if (foreign !== undefined) {
-    const what = `formerPools must belong to the masters ${marathon.masters.node.path}`;
-    throw new ConfigurationError(path, { what, got: foreign.node.path, fix: "list the pools that have run the team's tasks" });
-  }
-
   const reserved = marathon.masters._security.closed?.options.parameters;
   const secrets = props.secrets === undefined ? [] : resolveAllowedSecrets(path, props.secrets, reserved, "secrets");
   const prefixesOf = (kind: SecretReference["kind"]) => [

@@ -5,6 +5,7 @@ import { TerraformResource } from "../core/terraform";
 import { isUnresolved } from "../machine/unresolved";
 import { checkValue } from "../settings/check-value";
 import { FrameworkApi } from "../workloads/framework-api";
+import { KeptAccess } from "../workloads/needs/kept-access";
 import { allowPulls } from "../workloads/needs/task-images";
 import { sendLogs } from "../workloads/needs/task-logs";
 import { TaskNeeds, TaskNeedsProps } from "../workloads/needs/task-needs";
@@ -32,6 +33,7 @@ export class TeamTasks {
     private readonly apis: readonly FrameworkApi[],
     document: TerraformResource,
   ) {
+    const keptAccess = KeptAccess.of(team);
     this.common = {
       framework: marathon,
       api: apis[0],
@@ -43,6 +45,7 @@ export class TeamTasks {
       step: document,
     };
     this.needs = new TaskNeeds({ ...this.common, scope: team, definition: this.definition });
+    keptAccess.add(this.needs);
     // A later dedicated pool cannot change the definitions that the team has deployed, so they always avoid such pools.
     placeTasks(this.needs, true);
     allowPulls(this.needs);

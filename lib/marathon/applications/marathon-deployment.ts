@@ -2,11 +2,13 @@ import { Construct } from "constructs";
 import { hasReleaseCommand } from "../../contracts/programs/release-command";
 import { checkLater } from "../../core/check-later";
 import type { Duration } from "../../core/duration";
-import { ITerraformDependable, TerraformResource } from "../../core/terraform";
+import { ITerraformDependable, TerraformResource, TerraformStack } from "../../core/terraform";
 import { Secret } from "../../machine/secrets/secret";
+import { IMesosAgentPool } from "../../mesos/cluster";
 import { wholeSeconds } from "../../settings/value-types";
 import { JsonObject } from "../../workloads/definitions/definition-catalogue";
 import { Deployment } from "../../workloads/framework-api";
+import { KeptAccess } from "../../workloads/needs/kept-access";
 import { provideNeeds } from "../../workloads/needs/provide-needs";
 import { TaskNeeds } from "../../workloads/needs/task-needs";
 import { RemovalPolicy } from "../../workloads/removal-policy";
@@ -23,6 +25,7 @@ import { hasForeignFirewall } from "./foreign-firewall";
 import { checkWorkload, requirementsWithRoles } from "./placement/workload-checks";
 import { addUrlsToOutput, listedUrlsOf } from "./routes/application-urls";
 import { dcosAddressWarning } from "./routes/dcos-addresses";
+import { HostGuard } from "./routes/host-guard";
 import { addToRouting } from "./routes/proxies";
 import { MarathonRoute } from "./routes/route-options";
 import { addToTcpServers, unconnectedHosts } from "./routes/tcp-hosts";
@@ -70,6 +73,14 @@ export interface MarathonDeploymentOptions {
   readonly force?: boolean;
 
   /**
+   * The pools that its tasks leave with this release, for example for a new `pool`. They keep its role, its images, and its connections, which the
+   * old instances and a rollback need. Remove this property after the release has succeeded.
+   *
+   * @default - none, and a plan that takes a pool from its running tasks fails
+   */
+  readonly formerPools?: IMesosAgentPool[];
+
+  /**
    * Resources, data sources, modules, or `ready` of components that Terraform completes before the deployment. If one is in a different stack, that
    * stack is deployed first. Between applications, most users want `dependencies` instead, which also orders their restarts.
    *
@@ -111,8 +122,8 @@ export interface MarathonFileOptions extends MarathonDeploymentOptions {
 
 /** The options that a file's definitions get. Other properties of the user's object must not override the file. */
 export function fileOptions(options: MarathonFileOptions): MarathonFileOptions {
-  const { marathon, timeout, rollback, autoscaled, force, dependsOn, removalPolicy, secretEnv } = options;
-  return { marathon, timeout, rollback, autoscaled, force, dependsOn, removalPolicy, secretEnv };
+  const { marathon, timeout, rollback, autoscaled, force, formerPools, dependsOn, removalPolicy, secretEnv } = options;
+  return { marathon, timeout, rollback, autoscaled, force, formerPools, dependsOn, removalPolicy, secretEnv };
 }
 
 const DEFAULT_SECONDS = 300;
@@ -156,7 +167,7 @@ export function deploy(
   scope: Construct,
   api: MarathonApi,
   { kind, id, definition, parts, values, dependencies }: DeploymentDefinition,
-  { marathon, timeout, rollback, autoscaled, force = false, dependsOn, removalPolicy }: MarathonFileOptions,
+  { marathon, timeout, rollback, autoscaled, force = false, formerPools, dependsOn, removalPolicy }: MarathonFileOptions,
   after: readonly TerraformResource[] = [],
 ): { readonly step: TerraformResource; readonly needs: readonly TaskNeeds[] } {
   const { version } = api;
@@ -234,6 +245,13 @@ export function deploy(
 
   api.contents.declared.push({ kind, id, members: kind === "groups" ? parts.map((part) => part.id) : [], cleanup });
 
+  // A workload of a different stack must not change the stack that has the record.
+  const isRecorded = TerraformStack.of(scope) === TerraformStack.of(marathon) && api.masters._nodes?._machines.isInAws === true;
+  const isRetained = removalPolicy === RemovalPolicy.RETAIN;
+  if (isRecorded) {
+    parts.forEach(({ workload }) => HostGuard.of(marathon).add({ scope, workload, isRetained }));
+  }
+
   const needs = parts.map((part) =>
     provideNeeds({
       scope,
@@ -244,6 +262,8 @@ export function deploy(
       requirements: requirementsWithRoles(api, part.workload),
       dockerTask: part.workload.dockerTask,
       definition: part.definition,
+      formerPools,
+      keptAccess: isRecorded ? KeptAccess.of(scope, step) : undefined,
       step,
     }),
   );

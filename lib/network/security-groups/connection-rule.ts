@@ -106,9 +106,19 @@ export class ConnectionRule extends Construct {
   /** The rules of one connection, whichever construct has created them. */
   public static resourcesBetween(from: Connections, to: Peer, port: Port): TerraformResource[] {
     const { edges } = AppConnections.of(from._scope);
-    const endsOf = (peer: Peer) => ("cidrBlocks" in peer ? peer.cidrBlocks : [peer.securityGroupId]);
-    const keys = endsOf(from._peer).flatMap((source) => endsOf(to).map((target) => edgeKey(source, target, port)));
+    const keys = ConnectionRule.keysBetween(from, to, port);
     return keys.flatMap((key) => edges.get(key)?.node.children.filter(TerraformResource.isTerraformResource) ?? []);
+  }
+
+  /** Names the rules of one connection by their ends and their port. */
+  public static keysBetween(from: Connections, to: Peer, port: Port): string[] {
+    return endsOf(from._peer).flatMap((source) => endsOf(to).map((target) => edgeKey(source, target, port)));
+  }
+
+  /** The keys of all connections from a component. */
+  public static keysFrom({ _scope: scope, _peer: peer }: Connections): string[] {
+    const ends = endsOf(peer).map(comparable);
+    return [...AppConnections.of(scope).edges.keys()].filter((key) => ends.includes(JSON.parse(key)[0]));
   }
 
   /** The numbers of the rules that connections have added to a security group. */
@@ -228,6 +238,10 @@ function ruleOf({ fromPort, toPort, protocol }: Port, description: string) {
 
 function keyOf({ from, to, port }: ConnectionRuleProps): string {
   return comparable(JSON.stringify([from._peer, to._peer, port.toString()]));
+}
+
+function endsOf(peer: Peer): readonly string[] {
+  return "cidrBlocks" in peer ? peer.cidrBlocks : [peer.securityGroupId];
 }
 
 /** Each end is the ID of a security group, or an IPv4 block. */

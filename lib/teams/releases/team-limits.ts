@@ -28,10 +28,11 @@ const FIXES: Readonly<Record<string, string | undefined>> = {
 
 /** Checks what the request does not show as the user wrote it. */
 export function checkTeamApplication(path: string, team: string, props: TeamApplicationProps): void {
-  const { id, container = {}, routes = [], force } = props;
+  const { id, container = {}, routes = [], force, formerPools } = props;
   const features = {
     ...commonFeatures(props),
     force,
+    formerPools,
     "routes.tcpPort": routes.some(({ tcpPort }) => tcpPort),
     "routes.middlewares": routes.some(({ middlewares = [] }) => middlewares.length > 0),
   };

@@ -47,7 +47,7 @@ export class TaskConnections {
 
     this.needs.forEachPool((_, pool) => {
       ConnectionRule.byDefault(ownerOfRules(scope, pool, to), { from: pool.connections, to, port, description });
-      startAfterRules(pool, to._peer, port);
+      this.follow(pool, to._peer, port);
     });
   }
 
@@ -73,13 +73,18 @@ export class TaskConnections {
       }
       const belongsToPool = canShare(cidrBlock, scope, pool) || isInLaterStack(pool, scope);
       ConnectionRule.toCidr(belongsToPool ? from._scope : TerraformStack.of(scope), { from, cidrBlock, port, description });
-      startAfterRules(pool, { cidrBlocks: [cidrBlock] }, port);
+      this.follow(pool, { cidrBlocks: [cidrBlock] }, port);
     });
   }
 
   /** @internal */
   public get _scope(): Construct {
     return this.needs.scope;
+  }
+
+  private follow(pool: IMesosAgentPool, server: Peer, port: Port): void {
+    startAfterRules(pool, server, port);
+    this.needs.keepForRunningTasks(ConnectionRule.keysBetween(pool.connections, server, port));
   }
 
   private check(description: string): void {

@@ -33,6 +33,7 @@ export function allowPulls(needs: TaskNeeds): void {
       const trustsList = !namesRepositoryDirectly(image, repository);
       needs.forEachPool((_, pool) => {
         const obstacle = pool._facts?.images.allow(scope, repository, trustsList) ?? (() => IMPORTED);
+        needs.keepForRunningTasks(pool._facts?.images.grantsFor(repository) ?? []);
         checkLater(scope, () => ({ warnings: [missingAccess(subject, pool, obstacle())] }));
       });
     }

@@ -1,4 +1,5 @@
 import { Construct } from "constructs";
+import { ConfigurationError } from "../../core/errors";
 import { TerraformResource } from "../../core/terraform";
 import { IMesosAgentPool, IMesosMasters } from "../../mesos/cluster";
 import { DockerTask } from "../../mesos/security/docker-root";
@@ -8,6 +9,7 @@ import { FrameworkApi } from "../framework-api";
 import { AgentRequirements, matchAgents } from "../placement/matching-agents";
 import { matchRoles } from "../placement/role-checks";
 import { DefinitionEditor, TaskKind } from "./definition-editor";
+import type { KeptAccess } from "./kept-access";
 
 export interface TaskNeedsProps {
   /** The construct that deploys the tasks. The applications of a group share one. */
@@ -20,6 +22,8 @@ export interface TaskNeedsProps {
   readonly requirements: AgentRequirements;
   /** Pools that can still have tasks of an earlier definition. They keep what those need. */
   readonly formerPools?: readonly IMesosAgentPool[];
+  /** Refuses plans that take access from its running tasks. Jobs, and the workloads of other stacks, have none. */
+  readonly keptAccess?: KeptAccess;
   /** Only for the Docker engine. */
   readonly dockerTask?: DockerTask;
   /** The JSON that the step reads during synthesis. It is changed in place. */
@@ -48,6 +52,8 @@ export class TaskNeeds {
   public readonly env: readonly string[];
 
   private readonly step: TerraformResource;
+  private readonly keptAccess?: KeptAccess;
+  private readonly formerPools: readonly IMesosAgentPool[];
   private readonly matches = new Map<IMesosAgentPool, boolean>();
 
   public constructor(props: TaskNeedsProps) {
@@ -62,14 +68,37 @@ export class TaskNeeds {
     this.requirements = props.requirements;
     this.dockerTask = props.dockerTask;
     this.step = props.step;
-    props.formerPools?.forEach((pool) => this.matches.set(pool, true));
+    this.keptAccess = props.keptAccess;
+    this.formerPools = props.formerPools ?? [];
+
+    const foreign = this.formerPools.find((pool) => !this.masters._pools.all.includes(pool));
+    if (foreign !== undefined) {
+      const what = `formerPools must belong to the masters ${this.masters.node.path}`;
+      throw new ConfigurationError(this.scope.node.path, {
+        what,
+        got: foreign.node.path,
+        fix: "list the pools that have run its tasks",
+      });
+    }
     this.definition = new DefinitionEditor(props.kind, props.definition);
     this.env = this.definition.variableNames;
   }
 
-  /** The pools that can run the tasks. The list is complete during synthesis. */
+  /** The pools that can run the tasks, and the former ones. The list is complete during synthesis. */
   public get pools(): IMesosAgentPool[] {
     return this.masters._pools.all.filter((pool) => this.runsOn(pool));
+  }
+
+  /** Those of `pools` that get the next release. */
+  public get currentPools(): IMesosAgentPool[] {
+    return this.masters._pools.all.filter((pool) => this.fits(pool));
+  }
+
+  /** @param grants the keys of what a pool has got for these tasks */
+  public keepForRunningTasks(grants: readonly string[]): void {
+    if (grants.length > 0) {
+      this.keptAccess?.add(this, grants);
+    }
   }
 
   /** Visits each pool that can run the tasks, including later ones. `scope` is the workload for existing pools, and otherwise the pool. */
@@ -98,6 +127,10 @@ export class TaskNeeds {
   }
 
   private runsOn(pool: IMesosAgentPool): boolean {
+    return this.formerPools.includes(pool) || this.fits(pool);
+  }
+
+  private fits(pool: IMesosAgentPool): boolean {
     const matches = this.matches.get(pool) ?? canEverRun(pool, this.requirements);
     this.matches.set(pool, matches);
     return matches;

@@ -209,7 +209,7 @@ describeWithAws("a platform with a team", (aws) => {
     };
     const before = await additions();
     write({ parameterPaths: ["/a"], move: "abruptly" });
-    await expect(terraform.plan()).rejects.toThrow(/Add\s+test\/Agents\s+to\s+formerPools/);
+    await expect(terraform.plan()).rejects.toThrow(/Add\s+test\/Agents\s+to\s+its\s+formerPools/);
 
     write({ parameterPaths: ["/a"], move: "with formerPools" });
     await terraform.apply();

@@ -1,5 +1,6 @@
 import { Construct } from "constructs";
 import { DataAwsCallerIdentity, DataAwsPartition } from "../../../core/aws";
+import { lastingPath } from "../../../core/lasting-path";
 import { Fn, TerraformStack, Token } from "../../../core/terraform";
 import { hasToken } from "../../../core/tokens";
 import { MachineFragment } from "../../../machine/machine-fragment";
@@ -31,6 +32,7 @@ const LOGIN_VARIABLES = ["DOCKER_CONFIG", "CURL_HOME", "AWS_ECR_CACHE_DIR"];
 /** Lets the agents of a pool pull the ECR images of its workloads, in addition to `ecrRepositories`. */
 export class PoolImages {
   private readonly handled = new Set<string>();
+  private readonly granted = new Set<string>();
   private readonly registries = new Map<string, string>();
   /** The role's policy reads this same list during synthesis. */
   private readonly arns: string[] = [];
@@ -52,6 +54,16 @@ export class PoolImages {
 
   public get logins(): readonly DockerRegistryCredentials[] {
     return this.props.dockerRegistries ?? [];
+  }
+
+  /** Names each repository that the pool can pull from. */
+  public get grants(): string[] {
+    return [...this.handled].map((key) => this.grantOf(key));
+  }
+
+  /** Names a repository if the pool can pull from it only because a workload uses it. */
+  public grantsFor(url: string): string[] {
+    return this.granted.has(comparable(url)) ? [this.grantOf(comparable(url))] : [];
   }
 
   /** Whether the user has listed a repository or a login. */
@@ -94,6 +106,7 @@ export class PoolImages {
     }
 
     this.handled.add(key);
+    this.granted.add(key);
     const repository = this.resolve(url);
     this.grant(repository);
     this.logInTo(repository.registry);
@@ -126,6 +139,10 @@ export class PoolImages {
   private get loginObstacle(): Obstacle | undefined {
     const fix = `${this.listIt}, which turns off other logins of Docker, or acknowledge this warning if pulls work`;
     return this.ownLogin === undefined || this.registries.size === 0 ? undefined : { reason: this.ownLogin, fix };
+  }
+
+  private grantOf(key: string): string {
+    return `${lastingPath(this.pool)} pulls ${key}`;
   }
 
   private get listIt(): string {

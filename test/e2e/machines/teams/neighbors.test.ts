@@ -14,7 +14,7 @@ cluster.addApplication("Proxied", ${serverWith(PROXIED)});`;
 const STARTS = 200;
 const QUICK = `cluster.addApplication("Quick", {
   image: "${REPOSITORY}:python", args: ["/opt/bin/ask-credentials"], taskRoleName: "web", instances: 10,
-  cpus: 0.2, mem: mesos.Size.mebibytes(32), backoff: mesos.Duration.seconds(0), taskKillGracePeriod: mesos.Duration.seconds(0),
+  cpus: 0.1, mem: mesos.Size.mebibytes(32), backoff: mesos.Duration.seconds(0), taskKillGracePeriod: mesos.Duration.seconds(0),
 });`;
 
 describeMachines("two teams on one agent, with real Mesos, Marathon, Metronome, and Docker 29", () => {
