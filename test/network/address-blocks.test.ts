@@ -21,7 +21,7 @@ test("checks and rules for the whole VPC cover all of its blocks", () => {
   const connections = Connections.fromSecurityGroupId(stack, "Group", "sg-1");
   allowEgressTo(context, connections, { host: "graphite.example.internal" }, Port.tcp(2003), "metrics");
   const blocks = list(stack, "aws_vpc_security_group_egress_rule").map((rule) => rule.cidr_ipv4);
-  expect(blocks).toEqual(["10.20.0.0/16", ...secondaryCidrBlocks]);
+  expect(blocks.sort()).toEqual(["10.20.0.0/16", ...secondaryCidrBlocks]);
   expect(context.cidrBlocks).toEqual(expect.arrayContaining(blocks));
 });
 

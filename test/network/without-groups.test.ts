@@ -96,7 +96,8 @@ describe("a connection between existing hosts and a security group", () => {
     masters.allowFrom({ connections: hosts(stack, "Agents", blocks(95, 96)) }, Port.tcp(5050), "registration");
     // Two components share a machine, and AWS rejects duplicate rules.
     masters.allowFrom({ connections: hosts(stack, "Others", blocks(96)) }, Port.tcp(5050), "registration");
-    expect(list(stack, INGRESS)).toEqual(
+    const rules = list(stack, INGRESS).sort((a, b) => String(a.cidr_ipv4).localeCompare(String(b.cidr_ipv4)));
+    expect(rules).toEqual(
       blocks(95, 96).map((cidr_ipv4) => ({
         security_group_id: "sg-masters",
         cidr_ipv4,

@@ -16,6 +16,10 @@ function rules({ json }: Synthesized, direction: "ingress" | "egress", port = 54
   );
 }
 
+function pathsOf({ json }: Synthesized, addresses: string[]): string[] {
+  return addresses.map((address) => address.split(".")).map(([type, name]) => json.resource[type][name]["//"].metadata.path);
+}
+
 const naming = (...pools: string[]) => pools.map((pool) => expect.stringContaining(`${pool}-to-`));
 
 test("opens a connection on the earlier and later pools that can run a task, before their machines start", () => {
@@ -33,7 +37,8 @@ test("opens a connection on the earlier and later pools that can run a task, bef
 
   const result = withAspects(stack);
   const [ingress, egress] = [rules(result, "ingress"), rules(result, "egress")];
-  expect([ingress, egress]).toEqual([naming("First", "Later"), naming("First", "Later")]);
+  const paths = [ingress, egress].map((addresses) => pathsOf(result, addresses));
+  expect(paths).toEqual([naming("First", "Later"), naming("First", "Later")]);
   const [group] = Object.values(result.resources("aws_autoscaling_group"));
   expect(group.depends_on).toEqual(expect.arrayContaining([ingress[1], egress[1]]));
   expect(cycleIn(stack)).toBeUndefined();
@@ -65,7 +70,7 @@ test.each(["before", "after"])("keeps only the rule that the user has set on the
   (order === "before" ? calls : calls.reverse()).forEach((call) => call());
 
   const result = withAspects(stack);
-  expect(rules(result, "ingress")).toEqual([expect.stringContaining(".Own_")]);
+  expect(pathsOf(result, rules(result, "ingress"))).toEqual([expect.stringContaining("/Own/")]);
   expect(JSON.stringify(result.json)).not.toContain("Db_Clients");
 });
 

@@ -73,6 +73,7 @@ export class ComponentSecurityGroup extends Construct implements IConnectable {
       securityGroupId === undefined
         ? Connections._fromCidrBlocks(this, name, networkContext.cidrBlocks)
         : Connections._fromSecurityGroup(this, name, securityGroupId);
+    this.connections._isImported = false;
 
     if (securityGroupId !== undefined) {
       checkLater(this, () => {

@@ -15,6 +15,7 @@ import { AppConnections, RuleVisitor } from "./app-connections";
 import type { Connections, Peer } from "./connections";
 import { componentEndpoint, FirewallRule, recordHostConnection, reportFirewallRule } from "./host-connections";
 import type { Port } from "./port";
+import { nameAfterEnds, portName } from "./rule-address";
 import type { RuleCounts } from "./rule-quota";
 
 export interface ConnectionRuleProps {
@@ -22,7 +23,16 @@ export interface ConnectionRuleProps {
   readonly to: Connections;
   readonly port: Port;
   readonly description: string;
+  /**
+   * Whether callers that come and go can ask for the rule, unlike one that joins two components for as long as both exist.
+   *
+   * @default - true for a network, and false between components
+   */
+  readonly isShared?: boolean;
 }
+
+/** A security group, or an IPv4 block. */
+type End = Connections | string;
 
 type IngressFromCidrProps = Omit<ConnectionRuleProps, "from"> & { readonly cidrBlock: string };
 type EgressToCidrProps = Omit<ConnectionRuleProps, "to"> & { readonly cidrBlock: string };
@@ -40,14 +50,14 @@ export class ConnectionRule extends Construct {
   }
 
   public static between(scope: Construct, props: ConnectionRuleProps): void {
-    const { from, to, port, description } = props;
+    const { from, to, port, description, isShared = false } = props;
     checkValue(scope.node.path, { description }, DESCRIPTION);
     const { rules, visitors, keys, edges } = AppConnections.of(scope);
     rules.push([scope, props]);
     keys.add(keyOf(props));
     visitors.forEach((visit) => visit(scope, props));
     if ("cidrBlocks" in from._peer || "cidrBlocks" in to._peer) {
-      ConnectionRule.withoutGroups(scope, props, from._peer, to._peer);
+      ConnectionRule.withoutGroups(scope, { ...props, isShared }, from._peer, to._peer);
       return;
     }
     ConnectionRule.removeDefault(scope, props);
@@ -68,6 +78,7 @@ export class ConnectionRule extends Construct {
       securityGroupId: from.securityGroupId,
       referencedSecurityGroupId: to.securityGroupId,
     });
+    edge.keepAddresses(isShared, [from, to], port);
     // An imported group has no network, so it gets the network of its first peer.
     const [source, target] = [networkOf(from._scope), networkOf(to._scope)];
     followNetwork(from._scope, source ?? target);
@@ -85,7 +96,7 @@ export class ConnectionRule extends Construct {
     const { keys, defaults } = AppConnections.of(scope);
     const key = keyOf(props);
     if (!keys.has(key)) {
-      ConnectionRule.between(scope, props);
+      ConnectionRule.between(scope, { ...props, isShared: true });
       defaults.set(key, [scope, props]);
     }
   }
@@ -141,7 +152,7 @@ export class ConnectionRule extends Construct {
   }
 
   /** Allows connections from a network. */
-  public static fromCidr(scope: Construct, { cidrBlock, to, port, description }: IngressFromCidrProps): void {
+  public static fromCidr(scope: Construct, { cidrBlock, to, port, description, isShared = true }: IngressFromCidrProps): void {
     checkValue(scope.node.path, { description }, DESCRIPTION);
     checkSourceBlock(scope.node.path, "cidrBlock", cidrBlock);
     if ("cidrBlocks" in to._peer) {
@@ -162,11 +173,12 @@ export class ConnectionRule extends Construct {
       securityGroupId: to.securityGroupId,
       cidrIpv4: cidrBlock,
     });
+    edge.keepAddresses(isShared, [cidrBlock, to], port);
     to._onNewClient?.();
   }
 
   /** Allows connections to a network. */
-  public static toCidr(scope: Construct, { from, cidrBlock, port, description }: EgressToCidrProps): void {
+  public static toCidr(scope: Construct, { from, cidrBlock, port, description, isShared = true }: EgressToCidrProps): void {
     checkValue(scope.node.path, { description }, DESCRIPTION);
     if (!Token.isUnresolved(cidrBlock)) {
       parseCidrBlock(scope.node.path, "cidrBlock", cidrBlock);
@@ -190,6 +202,7 @@ export class ConnectionRule extends Construct {
       securityGroupId: from.securityGroupId,
       cidrIpv4: cidrBlock,
     });
+    edge.keepAddresses(isShared, [from, cidrBlock], port);
   }
 
   private static removeDefault(scope: Construct, props: ConnectionRuleProps): void {
@@ -230,6 +243,15 @@ export class ConnectionRule extends Construct {
     super(scope, id);
     markAsLibraryConstruct(this);
   }
+
+  /** The path of a shared rule depends on its first caller if an end is an import, or a block that `freeId()` numbers. */
+  private keepAddresses(isShared: boolean, ends: End[], port: Port): void {
+    const dependsOnCaller = (end: End) => (typeof end === "string" ? Token.isUnresolved(end) : end._isImported);
+    if (isShared && ends.some(dependsOnCaller)) {
+      const values = ends.map((end) => (typeof end === "string" ? end : end.securityGroupId));
+      this.node.children.filter(TerraformResource.isTerraformResource).forEach((rule) => nameAfterEnds(rule, values, port));
+    }
+  }
 }
 
 function ruleOf({ fromPort, toPort, protocol }: Port, description: string) {
@@ -255,10 +277,6 @@ function edgeId({ from, to, port }: ConnectionRuleProps): string {
 
 function edgeEnd(to: Connections, port: Port): string {
   return `${to.name}-${portName(port)}`;
-}
-
-function portName(port: Port): string {
-  return port.toString().replace("/", "-");
 }
 
 function blockName(cidrBlock: string): string {

@@ -78,6 +78,9 @@ export class Connections implements IConnectable {
   /** Owner of the group, and the parent construct of rules that are added here. @internal */
   public readonly _scope: Construct;
 
+  /** Whether other objects can stand for the same group. Only the group of a component in this app has just one. @internal */
+  public _isImported = true;
+
   /** Runs after the group has got an inbound rule. @internal */
   public _onNewClient?: () => void;
 
@@ -118,7 +121,7 @@ export class Connections implements IConnectable {
    * `._-:/()#,@[]+=&;{}!$*`
    */
   public allowFrom(other: IConnectable, port: Port, description: string): void {
-    ConnectionRule.between(this._scope, { from: other.connections, to: this, port, description });
+    ConnectionRule.between(this._scope, { from: other.connections, to: this, port, description, isShared: true });
   }
 
   /**
