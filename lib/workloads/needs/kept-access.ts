@@ -104,11 +104,14 @@ export class KeptAccess {
   private refuseLossInRelease(shared: string): Condition[] {
     const own = [...this.equippedPools.flatMap((pool) => [runsOn(pool), equips(pool)]), ...this.grants].map(digest);
     const losesGrant = `length(setsubtract(keys(entry.parts), concat(${JSON.stringify(own)}, ${shared}))) > 0`;
+    // refuseLossOf() has the advice for those.
+    const abandoned = JSON.stringify(this.abandonedPools.map((pool) => digest(runsOn(pool))));
+    const hasNoOtherRefusal = `length(setintersection(keys(entry.parts), ${abandoned})) == 0`;
     const keepsPools = `length(setsubtract(compact(split(",", entry.value)), ${JSON.stringify(poolKeys(this.allPools))})) == 0`;
     return refuseInterruption({
       owner: this.owner,
       consent: "access",
-      when: `anytrue([for entry in ${this.entries} : ${keepsPools} && ${losesGrant}])`,
+      when: `anytrue([for entry in ${this.entries} : ${keepsPools} && ${hasNoOtherRefusal} && ${losesGrant}])`,
       harm: "take a former pool, a connection, an ECR repository, or the role from its running tasks, before their release has succeeded",
       advice: twoSteps(
         "Keep the old formerPools, connections, and taskRole, list the old repository in ecrRepositories of the pools, and deploy",
