@@ -35,7 +35,7 @@ const MAY_IMPORT = {
   "archive-builder": [...ON_NODES, "cloud-init"],
   zookeeper: ON_NODES,
   mesos: [...ON_NODES, "record", "zookeeper"],
-  workloads: [...BASE, "remote", "network", "nodes", "mesos"],
+  workloads: [...BASE, "remote", "record", "network", "nodes", "mesos"],
   frameworks: [...ON_NODES, "zookeeper", "mesos"],
   marathon: [...ON_MESOS, "record"],
   metronome: ON_MESOS,

@@ -1,6 +1,6 @@
+import { VERSION } from "../contracts/stack/version";
 import { AllowedList, PublishedTeam } from "../contracts/teams/published";
 import { TeamShare } from "../contracts/teams/share";
-import { VERSION } from "../contracts/stack/version";
 import { TOKEN } from "../core/tokens";
 import { asciiJson } from "../machine/files/formats";
 import { quotedTemplate, referencesInJson, renderTemplate } from "../terraform/template";

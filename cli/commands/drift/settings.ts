@@ -1,6 +1,6 @@
-import { hasReleaseCommand } from "../../../lib/contracts/programs/release-command";
 import { pythonProgram } from "../../../lib/bundler/program";
 import { scriptFor } from "../../../lib/contracts/programs/program-call";
+import { hasReleaseCommand } from "../../../lib/contracts/programs/release-command";
 import type { JsonObject } from "../../../lib/workloads/definitions/definition-catalogue";
 import { ClusterMachine } from "../../cluster/cluster-machine";
 import { clientOn, onAnyMachine } from "../../cluster/frameworks";

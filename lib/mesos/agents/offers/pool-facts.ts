@@ -1,6 +1,6 @@
 import { Construct } from "constructs";
-import { usesOwnClient } from "../../containers/docker-feature";
 import { INodes } from "../../../nodes/nodes";
+import { usesOwnClient } from "../../containers/docker-feature";
 import { flagValue } from "../../flags/resolve-flags";
 import { GuardedPort } from "../../security/local-firewall";
 import { TaskMetadata } from "../../security/task-metadata";
