@@ -35,7 +35,7 @@ const RULES: Readonly<Record<Rule, string>> = {
 
 /** Terraform expression of the list of an asset's deployed entries. */
 export function recordedEntries(kind: string, name: string): string {
-  return `[for old in ${RECORDED} : old if old.kind == "${kind}" && old.name == "${name}"]`;
+  return `lookup(${local("recorded_by_name")}, "${kind} ${name}", [])`;
 }
 
 /** Terraform expression of the list of the entries of fixed pools that lose agents. */
@@ -66,10 +66,11 @@ export function comparison(values: string, instances: string): Record<string, st
   return {
     entries: `flatten([for value in distinct(nonsensitive(sensitive(${values}))) : jsondecode(value)])`,
     recorded_keys: `{for old in ${RECORDED} : old.kind => keys(old.parts)...}`,
+    recorded_by_name: `{for old in ${RECORDED} : join(" ", [old.kind, old.name]) => old...}`,
     by_kind: `{for new in ${PROGRAM}.entries : new.kind => new...}`,
     by_name: `{for new in ${PROGRAM}.entries : join(" ", [new.kind, new.name]) => new...}`,
     // An asset whose owner has kept its path is compared only with itself.
-    matched: extend(RECORDED, {
+    matched: extend(`[for each in ${RECORDED} : each if each.rule != "informs"]`, {
       candidates: `lookup(${local("by_name")}, join(" ", [old.kind, old.name]), ${ofKind})`,
       replaced: `[for key, settings in old.parts : key if !contains(["", settings], lookup(${local("planned")}, key, ""))]`,
     }),

@@ -19,9 +19,6 @@ import type { TaskNeeds } from "./task-needs";
 const STATE = sharedSymbol("KeptAccess");
 const KIND = "access of tasks";
 
-/** The grant of a task role. Those of connections and repositories are the keys under which their pools have them. */
-export const ROLE_GRANT = "role";
-
 /**
  * Refuses a plan that takes a role, a repository, or a connection from the running tasks of one deployment, or of one team.
  *
@@ -42,7 +39,7 @@ export class KeptAccess {
     private readonly step?: TerraformResource,
   ) {}
 
-  /** Protects the workload's pools from the first call on. A key with a computed value differs in each synthesis, so it cannot count. */
+  /** Protects the workload's pools, and the connections and repositories with these keys. A key with a computed value differs in each synthesis, so it cannot count. */
   public add(needs: TaskNeeds, grants: readonly string[] = []): void {
     const isFirst = this.workloads.size === 0;
     this.workloads.add(needs);
@@ -112,9 +109,9 @@ export class KeptAccess {
       owner: this.owner,
       consent: "access",
       when: `anytrue([for entry in ${this.entries} : ${keepsPools} && ${hasNoOtherRefusal} && ${losesGrant}])`,
-      harm: "take a former pool, a connection, an ECR repository, or the role from its running tasks, before their release has succeeded",
+      harm: "take a former pool, a connection, or an ECR repository from its running tasks, before their release has succeeded",
       advice: twoSteps(
-        "Keep the old formerPools, connections, and taskRole, list the old repository in ecrRepositories of the pools, and deploy",
+        "Keep the old formerPools and connections, list the old repository in ecrRepositories of the pools, and deploy",
         "After that release has succeeded, remove them, and deploy with no other change of this construct",
       ),
     });

@@ -94,9 +94,9 @@ export class TaskNeeds {
     return this.masters._pools.all.filter((pool) => this.fits(pool));
   }
 
-  /** @param grants the keys of what a pool has got for these tasks */
-  public keepForRunningTasks(grants: readonly string[]): void {
-    if (grants.length > 0) {
+  /** @param grants the keys of the connections or the repository that a pool has got for these tasks. A role needs only its pools */
+  public keepForRunningTasks(grants?: readonly string[]): void {
+    if (grants === undefined || grants.length > 0) {
       this.keptAccess?.add(this, grants);
     }
   }

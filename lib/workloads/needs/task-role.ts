@@ -14,7 +14,6 @@ import { followDefaultsOf, MachineDefaults } from "../../nodes/defaults/machine-
 import { followNetwork } from "../../terraform/aws-provider";
 import { roleTags } from "../../terraform/tags";
 import { referencesInJson, renderTemplate } from "../../terraform/template";
-import { ROLE_GRANT } from "./kept-access";
 import type { TaskNeeds } from "./task-needs";
 import { workloadError } from "./task-role-checks";
 import { TaskRolePools } from "./task-role-pools";
@@ -70,7 +69,7 @@ export class TaskRole {
     this.roleArn = role.arn;
     this.managedPolicies = new ManagedPolicies(needs.scope, "tasks");
 
-    needs.keepForRunningTasks([ROLE_GRANT]);
+    needs.keepForRunningTasks();
     needs.definition.setVariable(CREDENTIALS_VARIABLE, `/${role.arn}`);
     // SDKs disagree about the name, so both variables need the same value. The library cannot copy a value from secretEnv.
     const [, region = regionOf(this.scope)] = needs.definition.variables.find(([name]) => REGION_VARIABLES.includes(name)) ?? [];

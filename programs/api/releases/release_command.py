@@ -63,9 +63,10 @@ class ReleaseCommand(object):
 
     def succeed_or_fail(self):
         # type: () -> None
-        outcome = self._earlier_success()
+        outcome = self._earlier_outcome()
         if outcome is None:
             log("running releaseCommand as %s" % self.run.id)
+            self.step.deadline = time.time() + self.step.config["seconds"]
             start_run(self.run, self.definition)
             outcome = self._wait()
         lines = self._last_lines(outcome.failure)
@@ -81,9 +82,10 @@ class ReleaseCommand(object):
         # type: (Json) -> bool
         return (current.get("labels") or {}).get(RELEASE_LABEL) == self.digest
 
-    def _earlier_success(self):
+    def _earlier_outcome(self):
         # type: () -> Optional[Outcome]
-        """Waits for the command of an earlier deployment. Unless that has done the work of this one, it is removed."""
+        """Waits for the command of an earlier deployment. It counts if it is of this release, unless it had failed before. Others are removed."""
+        was_watched = False
         while True:
             current = read_run(self.run)
             if current is None:
@@ -91,11 +93,12 @@ class ReleaseCommand(object):
             outcome = outcome_of(self.run.id, current)
             if outcome and outcome.may_still_run:
                 self._fail("of an earlier deployment has an unknown result, because " + outcome.reason, [], True)
-            if outcome and outcome.status == 0 and self._is_own(current):
+            if outcome and (outcome.status == 0 or was_watched) and self._is_own(current):
                 return outcome
             if outcome or not current.get("tasks"):
                 remove_run(self.run)
             else:
+                was_watched = True
                 self.step.log_once("waiting for the releaseCommand of an earlier deployment")
             if self.step.is_overdue():
                 self._fail("of an earlier deployment has not ended after %d s" % self.step.config["seconds"], [], True)

@@ -135,6 +135,13 @@ class ReleaseCommands(ProgramCase):
     def test_a_repeated_deployment_takes_over_the_running_command(self):
         self.assertEqual((self.release([own(task()), own(SUCCESS)]), self.writes), (RUN, []))
 
+    def test_shows_the_failure_of_a_command_that_it_has_taken_over(self):
+        self.assert_fails(UNCHANGED + "exited with status 3\n  | the last line", self.release, [own(task()), own(ended(3))])
+        self.assertEqual(self.requests(), [REMOVE])
+
+    def test_gets_its_whole_time_after_a_wait(self):
+        self.assertEqual(self.release([*[foreign(task())] * 48, NONE, *[own(task())] * 48, own(SUCCESS)]), RUN)
+
     def test_runs_after_the_command_of_a_different_release_or_a_failed_one(self):
         for earlier in ([foreign(task()), foreign(SUCCESS)], [own(ended(1))], [foreign({})]):
             with self.case(earlier):

@@ -67,9 +67,9 @@ export class HostGuard {
       when: `length(${removed}) > 0`,
       harm: `remove \${join(", ", ${removed})} before the application that takes over its host is healthy`,
       advice:
-        "To rename only the construct, set `id` to the old ID. Otherwise, make this change in two steps:\n\n" +
+        "Set `id` to the old ID. An application without a taskRole can also get a new ID in two steps:\n\n" +
         "  1. Undo the edit, and deploy the old application with removalPolicy: RemovalPolicy.RETAIN.\n" +
-        "  2. Repeat the edit, deploy, and then delete the old application in Marathon's UI.",
+        "  2. Repeat the edit without that policy, deploy, and then delete the old application in Marathon's UI.",
     });
   }
 }
