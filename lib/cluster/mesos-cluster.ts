@@ -4,7 +4,6 @@ import { Warnings } from "../core/warnings";
 import { JenkinsMesos } from "../jenkins";
 import { MarathonApplication, MarathonService } from "../marathon";
 import { ClusterSecurity, MesosAgentPool, MesosAgentPoolOptions, MesosMasters } from "../mesos";
-import { warnAboutSingleAgent } from "../mesos/agents/single-agent";
 import { MetronomeJob, MetronomeService } from "../metronome";
 import { MesosMetrics, MetricsDestination } from "../monitoring";
 import { ClusterNetwork, IClusterNetwork } from "../network";
@@ -26,6 +25,7 @@ import { defaultZones } from "./default-zones";
 import { ImportedCluster } from "./imported-cluster";
 import { MesosClusterProps } from "./mesos-cluster-props";
 import { nameIn } from "./names";
+import { warnAboutSingleAgent } from "./single-agent";
 
 /**
  * A cluster for production: a network in three zones, ZooKeeper, masters, agents with Docker, Marathon, and Traefik. It is closed, and has
@@ -96,7 +96,7 @@ export class MesosCluster extends Construct implements IMesosCluster {
     // The cluster has chosen these settings for its parts, unless the user has turned them off.
     Warnings.of(this.masters).acknowledge("missing-protections");
     this.agents = this.addAgentPool("Agents", this.props.agents);
-    if (this.props.trial !== true) {
+    if (this.props.trial !== true && this.props.agents?.scaling === undefined) {
       warnAboutSingleAgent(this.agents);
     }
 

@@ -14,7 +14,7 @@ function contentOf(stack: TerraformStack, pool = "Agents") {
   const result = Synthesized.of(stack);
   const own = (type: string) => Object.entries(result.resources(type)).filter(([path]) => path.startsWith(`${pool}/`));
   return {
-    machines: JSON.stringify([own("aws_instance"), own("null_resource"), result.json.locals]),
+    machines: JSON.stringify([own("aws_instance"), own("null_resource"), result.json.locals.mesos_texts]),
     repositories: JSON.stringify(own("aws_iam_role_policy")).match(/(?<=:repository\/)[\w/*]+/g) ?? [],
   };
 }

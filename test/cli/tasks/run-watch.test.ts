@@ -147,7 +147,7 @@ describe("a run without a task", () => {
 test("the result is unknown if a framework accepts a run with an unreadable answer", async () => {
   const service = {
     name: "the framework",
-    call: async () => ({ status: 201, body: Buffer.from("<html>") }),
+    send: async () => ({ status: 201, body: Readable.from([Buffer.from("<html>")]) }),
   } as unknown as Service;
   for (const run of [new JobRun(service, "nightly"), new OneOff(service, { id: "/web" }, ["true"])]) {
     await expect(run.start({} as Undo)).rejects.toMatchObject({ status: 125 });

@@ -151,7 +151,7 @@ test.each<[Partial<MetronomeSchedule>, string]>([
   [{ timeZone: "Mars/Olympus" }, "schedule.timeZone .* IANA database"],
   [{ timeZone: "Europe/Berlin", timezone: "UTC" }, "must not differ from schedule.timeZone"],
   [{ timezone: "europe/berlin" }, "time zone in the IANA database"],
-  [{ startingDeadline: Duration.seconds(0) }, "startingDeadline .* at least 1"],
+  [{ startingDeadline: Duration.seconds(0) }, "startingDeadline .* from 1 to"],
   [{ cron: "* * * *" }, 'cron .* must have five fields.* got "\\* \\* \\* \\*"'],
 ])("rejects the schedule %j", (options, message) => {
   expect(() => schedule(options)).toThrow(new RegExp(message));

@@ -1,6 +1,6 @@
-import { checkLater } from "../../core/check-later";
-import { WarningDetails } from "../../core/warning-ids";
-import type { MesosAgentPool } from "./mesos-agent-pool";
+import { checkLater } from "../core/check-later";
+import { WarningDetails } from "../core/warning-ids";
+import type { MesosAgentPool } from "../mesos";
 
 const SINGLE_AGENT: WarningDetails = {
   id: "single-agent",
@@ -11,8 +11,8 @@ const SINGLE_AGENT: WarningDetails = {
 /** Warns if a fixed pool has the cluster's only agent. Later pools count too. */
 export function warnAboutSingleAgent(pool: MesosAgentPool): void {
   checkLater(pool, () => {
-    const isAlone =
-      pool.masters._pools.all.length === 1 && pool.nodes._machines.scaling === undefined && pool.nodes.hostnames.length === 1;
+    const isPoolOfCluster = (each: object) => "taskPorts" in each && "masters" in each && each.masters === pool.masters;
+    const isAlone = pool.nodes.hostnames.length === 1 && pool.node.root.node.findAll().filter(isPoolOfCluster).length === 1;
     return { warnings: isAlone ? [SINGLE_AGENT] : [] };
   });
 }
