@@ -23,6 +23,8 @@ TASK_ID = re.compile(r"([\w.-]+)\.(instance-|marathon-)?[0-9a-f]{8}(-[0-9a-f]{4}
 
 LISTING_SECONDS = 5
 PAUSE_SECONDS = 0.05
+# Docker answers for a container only after it has written that container's state to the disk.
+DOCKER_SECONDS = 60
 
 TCP_ESTABLISHED = "01"
 IPV4_IN_IPV6 = b"\0" * 10 + b"\xff\xff"
@@ -66,7 +68,7 @@ def container_behind(docker_socket, client, server):
 def ask_docker(docker_socket, path):
     # type: (str, str) -> Any
     with closing(socket.socket(socket.AF_UNIX)) as connection:
-        connection.settimeout(5)
+        connection.settimeout(DOCKER_SECONDS)
         connection.connect(docker_socket)
         response = request_on(connection, "docker", path, {})
         if response.status != 200:
