@@ -1,0 +1,95 @@
+import { cpSync, existsSync, readFileSync } from "fs";
+import { join } from "path";
+import { signalAll, withDescendants } from "../../../../cli/subprocess/process-tree";
+import { shellQuote } from "../../../../lib/machine/files/formats";
+import { eventually } from "../../../support/eventually";
+import { NewProject } from "../init/new-project";
+import { buildShopImages } from "./images";
+import { DATABASE_HOST, DATABASE_MACHINE, PASSWORD_PARAMETER, Release } from "./shop-stack";
+
+export const OLD_AGENT = "store-agents-0001";
+export const BIG_AGENT = "store-big-0001";
+
+const PASSWORD = "d41c9a7e52b0";
+
+const CREATE_DATABASE = `set -e
+cd /etc/postgresql/15/main
+echo "listen_addresses = '*'" > conf.d/listen.conf
+echo 'host shop shop all scram-sha-256' >> pg_hba.conf
+systemctl restart postgresql@15-main
+runuser -u postgres -- psql -c "CREATE USER shop PASSWORD '${PASSWORD}'" -c 'CREATE DATABASE shop OWNER shop'`;
+
+const mainText = (release?: Release): string => `import { App } from "cdktf";
+import { shopStack } from "./shop-stack";
+
+const app = new App();
+export const stack = shopStack(app, ${JSON.stringify(release)});
+app.synth();
+`;
+
+/** A project from `init` with the program of shop-stack.ts. */
+export class ShopProject extends NewProject {
+  public override async boot(): Promise<void> {
+    const layout = join(this.packages, "ecr");
+    if (!existsSync(join(layout, "index.json"))) {
+      await buildShopImages(layout);
+    }
+    cpSync(String(process.env.DOCKER_DEBS), this.packages, { recursive: true });
+    this.declare();
+    await super.boot();
+  }
+
+  public declare(release?: Release): void {
+    const stack = readFileSync(join(__dirname, "shop-stack.ts"), "utf8");
+    this.write("shop-stack.ts", stack.replace(/"[./]+\/lib"/, '"mesos-constructs"'));
+    this.write("main.ts", mainText(release));
+  }
+
+  public async createDatabase(): Promise<void> {
+    const parameter = [`--name=${PASSWORD_PARAMETER}`, "--type=SecureString", `--value=${PASSWORD}`, "--overwrite"];
+    await this.local("run", "--", "aws", "ssm", "put-parameter", "--region=eu-west-1", ...parameter);
+    await this.onMachine(DATABASE_MACHINE, `sudo sh -c ${shellQuote(CREATE_DATABASE)}`);
+  }
+
+  /** Runs SQL as the shop's user, and returns the rows. */
+  public async query(sql: string): Promise<string[]> {
+    const psql = `PGPASSWORD=${PASSWORD} psql -h 127.0.0.1 -U shop --quiet --tuples-only --no-align -c ${shellQuote(sql)}`;
+    return linesOf(await this.onMachine(DATABASE_MACHINE, psql));
+  }
+
+  public async reachesDatabase(hostname: string): Promise<boolean> {
+    const status = (await this.onMachine(hostname, `timeout 5 bash -c ': < /dev/tcp/${DATABASE_HOST}/5432'; echo $?`)).trim();
+    // A security group drops packets, so any other failure has a different cause.
+    expect(["0", "124"]).toContain(status);
+    return status === "0";
+  }
+
+  public async addressOf(hostname: string): Promise<string> {
+    return (await this.onMachine(hostname, "hostname -I")).split(" ")[0];
+  }
+
+  /** The tasks in an agent's containers. */
+  public async tasksOn(hostname: string): Promise<string[]> {
+    return linesOf(await this.onMachine(hostname, `sudo docker ps --format '{{.Label "MESOS_TASK_ID"}}'`)).sort();
+  }
+
+  /** Starts a deployment, and ends all its processes with SIGKILL when `moment` returns. */
+  public async killDeploymentAt(moment: () => Promise<unknown>): Promise<void> {
+    const file = join(this.root, "deployment.pid");
+    const deployment = this.local("run", "--", "sh", "-c", 'echo $$ > "$0"; exec npm run deploy -- --auto-approve', file);
+    await Promise.race([deployment, moment()]);
+    signalAll(withDescendants([Number(readFileSync(file, "utf8"))]), "SIGKILL");
+    await expect(deployment).rejects.toThrow("a command exited with");
+  }
+
+  /** Waits until a running command prints this text. */
+  public async untilPrinted(text: string): Promise<void> {
+    const log = () => readFileSync(join(this.root, "log"), "utf8");
+    const start = log().length;
+    await eventually(300, async () => expect(log().slice(start)).toContain(text));
+  }
+}
+
+function linesOf(text: string): string[] {
+  return text.split("\n").filter((line) => line !== "");
+}
