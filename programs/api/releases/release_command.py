@@ -17,9 +17,9 @@ from programs.api.releases.release_advice import failure_advice
 from programs.api.releases.task_output import read_output
 from programs.api.releases.watched_command import (
     Outcome,
+    SharedRun,
     how_to_delete,
     outcome_of,
-    read_run,
     remove_run,
     start_run,
     watched_definition,
@@ -59,7 +59,7 @@ class ReleaseCommand(object):
 
         self.step = Step(dict(config, id=name, seconds=config.get("maxSeconds", config["seconds"])), resource.step.mask)
         self.step.allow_elections()
-        self.run = MarathonResource(self.step)
+        self.run = SharedRun(self.step)
 
     def succeed_or_fail(self):
         # type: () -> None
@@ -87,7 +87,7 @@ class ReleaseCommand(object):
         """Waits for the command of an earlier deployment. It counts if it is of this release, unless it had failed before. Others are removed."""
         was_watched = False
         while True:
-            current = read_run(self.run)
+            current = self.run.poll()
             if current is None:
                 return None
             outcome = outcome_of(self.run.id, current)
@@ -108,7 +108,7 @@ class ReleaseCommand(object):
         # type: () -> Outcome
         has_started = False
         while True:
-            current = read_run(self.run)
+            current = self.run.poll()
             if current is not None and not self._is_own(current):
                 self.step.fail(
                     "a different deployment of %s runs its releaseCommand; %s" % (self.application_id, self.step.again)
@@ -157,6 +157,6 @@ def run_release_command(resource):
         return command.run
 
     # A deployment that was interrupted just after the start of its release has left the application of its command.
-    left = read_run(command.run)
+    left = command.run.poll()
     outcome = left and outcome_of(command.run.id, left)
     return command.run if outcome and outcome.status == 0 else None

@@ -28,6 +28,28 @@ class Outcome(object):
         self.may_still_run = may_still_run
 
 
+class SharedRun(MarathonResource):
+    """Has an ID that other deployments use too. The step of a killed deployment keeps running, so two of them can watch it at once."""
+
+    version = None  # type: Optional[str]
+
+    def poll(self):
+        # type: () -> Optional[Json]
+        current = read_run(self)
+        self.version = (current or {}).get("version")
+        return current
+
+    def is_replaced(self):
+        # type: () -> bool
+        """Whether a different deployment has started its command since the last poll."""
+        # call() would wait for a leader, and its failure would hide the command's result.
+        try:
+            status, response = self._request(self.endpoints[0], "GET", self.path, None)
+        except Unavailable:
+            return False
+        return status == 200 and response["app"].get("version") != self.version
+
+
 def watched_definition(application, name, words):
     # type: (Json, str, Sequence[str]) -> Json
     """Later tasks only wait, because their failure would replace that of the first."""
@@ -89,6 +111,8 @@ def remove_run(run):
     """A failure here must not hide the result."""
     for _ in range(len(run.endpoints) + 1):
         try:
+            if isinstance(run, SharedRun) and run.is_replaced():
+                return
             if run.call("DELETE", run.path + "?force=true")[0] in (200, 202, 404):
                 return
         except Unavailable:

@@ -6,6 +6,7 @@ from program_case import LOST, ProgramCase, in_turn, new_step
 from programs.api.frameworks.marathon_client import MarathonResource
 from programs.api.releases.release_command import ReleaseCommand, name_of_run, run_release_command
 from programs.api.releases.task_output import TaskOutput
+from programs.api.releases.watched_command import remove_run
 
 Json = dict[str, Any]
 
@@ -23,6 +24,7 @@ RUN = name_of_run({"id": "/shop", "definition": SHOP}, None)
 STATUS = "?embed=app.counts&embed=app.deployments&embed=app.lastTaskFailure&embed=app.tasks"
 READ_SHOP, FIND_RUN = "GET /v2/apps/shop" + STATUS, f"GET /v2/apps{RUN}{STATUS}"
 POLL = f"GET /v2/apps{RUN}?embed=app.tasks&embed=app.lastTaskFailure"
+CHECK = f"GET /v2/apps{RUN}"
 START, REMOVE = "POST /v2/apps", f"DELETE /v2/apps{RUN}?force=true"
 
 NONE = (404, {})
@@ -61,7 +63,8 @@ class ReleaseCommands(ProgramCase):
 
     def release(self, polls: list[Any], current: Any = None, **answers: Any) -> Any:
         """Returns the ID of the application that is left to remove."""
-        self.answers = {READ_SHOP: current or {"app": OLD}, POLL: in_turn(*polls), START: (201, {}), REMOVE: {}, **answers}
+        self.answers = {READ_SHOP: current or {"app": OLD}, POLL: in_turn(*polls), CHECK: own({})}
+        self.answers.update({START: (201, {}), REMOVE: {}, **answers})
         self.resource = resource()
         left = run_release_command(self.resource)
         return left and left.id
@@ -152,6 +155,18 @@ class ReleaseCommands(ProgramCase):
         message = f"{UNCHANGED}of an earlier deployment has not ended after 100 s{STILL_RUNS}"
         self.assert_fails(message, self.release, [foreign(task())])
         self.assertEqual(self.writes, [])
+
+    def test_does_not_remove_the_command_that_a_different_deployment_has_started_meanwhile(self):
+        newer = {CHECK: foreign({"version": "2"})}
+        message = UNCHANGED + "exited with status 3\n  | the last line"
+        self.assert_fails(message, lambda: self.release([NONE, own(ended(3))], **newer))
+        self.assertEqual(self.requests(), [START])
+
+        for check, requests in [(newer[CHECK], []), (own({}), [REMOVE]), (LOST, [REMOVE])]:
+            with self.case(check):
+                self.answers = {READ_SHOP: {"app": OLD}, POLL: own(SUCCESS), CHECK: check, REMOVE: {}}
+                remove_run(run_release_command(resource()))
+                self.assertEqual(self.requests(), requests)
 
     def test_does_not_take_the_result_of_a_deployment_that_was_quicker(self):
         message = "a different deployment of /shop runs its releaseCommand; apply again"
