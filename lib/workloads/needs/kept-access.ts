@@ -111,7 +111,7 @@ export class KeptAccess {
       when: `anytrue([for entry in ${this.entries} : ${keepsPools} && ${hasNoOtherRefusal} && ${losesGrant}])`,
       harm: "take a former pool, a connection, or an ECR repository from its running tasks, before their release has succeeded",
       advice: twoSteps(
-        "Keep the old formerPools and connections, list the old repository in ecrRepositories of the pools, and deploy",
+        "Keep the old formerPools and connections, and deploy; if the repository changes, also list the old one in the pools' ecrRepositories",
         "After that release has succeeded, remove them, and deploy with no other change of this construct",
       ),
     });

@@ -89,6 +89,8 @@ class Progress(object):
         self.is_deploying = any(app.get("deployments") for app in pending)
         if current is None:
             return ["%s no longer exists in Marathon" % resource.id]
+        # Once all instances are ready, a canceled deployment has nothing left to finish.
+        resource.interrupted -= {app["id"] for app in apps if is_ready(app)}
         self._restart_left_behind([] if self.is_deploying or resource.kind == "pods" else pending)
 
         self.clock.note_progress(apps)

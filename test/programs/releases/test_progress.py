@@ -195,6 +195,11 @@ class Restarting(ProgressCase):
                 progress.resource.interrupted.add(IDS[kind])
                 self.assertEqual(self.restarts(progress)[0], count)
 
+    def test_a_later_failed_check_is_no_reason_to_restart_after_a_cancellation(self):
+        progress = self.progress({0: healthy_since(0), 10: app(2, 1), 20: SETTLED})
+        progress.resource.interrupted.add(IDS["apps"])
+        self.assertEqual(self.restarts(progress), (0, []))
+
     def after_election(self, state):
         """The restarts, and the deadline."""
         progress = self.progress({0: app(0, 0), 50: state, 60: SETTLED})
