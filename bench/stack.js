@@ -27,7 +27,7 @@ const ONE_FLAG = "masters: { flags: { maxAgentPingTimeouts: 7 } },";
 async function stackBenchmark(once) {
   const { stack, text, snapshot } = synthesize("readme", "");
   const changed = synthesize("one-flag", ONE_FLAG);
-  const lines = SynthesizedCluster.fromStack(stack).compactText.split("\n").length;
+  const lines = SynthesizedCluster.fromStack(stack).compactText.trimEnd().split("\n").length;
   return [
     limit({ what: "cdk.tf.json", unit: "KB", value: Buffer.byteLength(text) / 1000, budget: 1900, target: 1500 }),
     limit({

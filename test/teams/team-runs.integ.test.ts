@@ -39,7 +39,7 @@ test("an application gets the platform's additions, is deployed once, and is rem
   expect(await errorsOf(request, { ...removal, retain: true }, request, removal)).toBe("");
   expect(marathon.writes).toEqual(["PUT /v2/apps/shop/api", "DELETE /v2/apps/shop/api"]);
   expect(marathon.requests.find(({ method }) => method === "PUT")?.body).toMatchObject({
-    env: { A: "hidden", AWS_CONTAINER_CREDENTIALS_RELATIVE_URI: "/aws_iam_role" },
+    env: { team_A: "hidden", team_AWS_CONTAINER_CREDENTIALS_RELATIVE_URI: "/aws_iam_role" },
     constraints: [
       ["zone", "MAX_PER", "1"],
       ["dedicated_pool", "UNLIKE", ".+"],
@@ -126,7 +126,7 @@ describe("a one-off command", () => {
     const [result] = await send({ action: "run-command", id: "/shop/api", seconds: 10, command, suffix: "0123abcd" });
     const posted = marathon.requests.find(({ method }) => method === "POST")?.body;
     expect(marathon.writes).toEqual(["POST /v2/apps", `DELETE ${PATH}`]);
-    expect(posted).toMatchObject({ env: { A: "a" }, constraints: SHARE.constraints });
+    expect(posted).toMatchObject({ env: { team_A: "a" }, constraints: SHARE.constraints });
     expect(posted).not.toHaveProperty("container.docker.privileged");
     return result;
   }

@@ -27,7 +27,7 @@ describe("the README's stack", () => {
     cluster.addApplication("Shop", { ...WEB, image, routes: [{ internetFacing: true }] });
     cluster.addJob("Report", { cmd: "echo Report of $(date)", schedule: { cron } });
     cluster.addJenkins("Jenkins");
-    return SynthesizedCluster.fromStack(stack).compactText.split("\n");
+    return SynthesizedCluster.fromStack(stack).compactText.trimEnd().split("\n");
   }
 
   const usual = snapshot();

@@ -35,7 +35,7 @@ describe.each(Object.entries(ACCESS))("over %s", (_, access) => {
     const text = JSON.stringify([locals, Object.values(resource.null_resource).map(({ provisioner }) => provisioner)]);
     const transport = access === ACCESS.SSH ? "cannot become root" : "--document-name AWS-RunShellScript";
     const copiesOf = (mark: string) => text.split(mark).length - 1;
-    const marks = [transport, "compare_files()", "def deploy(", "maxLaunchDelaySeconds"];
+    const marks = [transport, "compare_files()", "def deploy(", "inactiveAfterSeconds"];
     expect(marks.map((mark) => [mark, copiesOf(mark)])).toEqual(marks.map((mark) => [mark, 1]));
     // The health check is part of two programs: one for the boot steps of all machines, and one for their updates.
     expect(copiesOf("def four_letter_word(")).toBe(1);
