@@ -13,7 +13,7 @@ case $3 in
     driver=$(engine info 2> /dev/null | sed -n 's/^ *Logging Driver: //p')
     grep -qs max-size /etc/docker/daemon.json && driver=
     # Mesos passes the variables, --name NAME, the task's parameters, the image, and the container's arguments, in this order.
-    prefix= part=variables
+    prefix='' part=variables
     for option; do
       case $part:$option in
         variables:--name) part=name ;;

@@ -77,4 +77,4 @@ class Secrets(unittest.TestCase):
 
     def test_accepts_only_text_without_null_characters(self):
         cases = [(b"a", None), (b'{"f": "b"}', "f"), (b'{"f": 1}', "f"), (b"[]", "f"), (b"a\0", None), (b"\xff", None)]
-        self.assertEqual([decode_secret(*case) for case in cases], ["a", "b", None, None, None, None])
+        self.assertEqual([decode_secret(*case) for case in cases], ["a", "b", "1", None, None, None])

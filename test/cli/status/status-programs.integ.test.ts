@@ -176,8 +176,8 @@ test.each(PYTHONS)("%s reports 250 agents with their disks, frameworks, applicat
     "node-1, node-2, node-3: no scheduled backup",
   ]);
   // Systems Manager returns 24,000 characters at a time.
-  // Agents are missing, so Marathon gets a second question.
-  expect(furtherParts()).toBeLessThanOrEqual(2 + 1);
+  // Agents are missing, so Marathon gets a second question. With their 10,000 names, it is sent in two parts.
+  expect(furtherParts()).toBeLessThanOrEqual(2 + 2);
 });
 
 test.each(PYTHONS)(

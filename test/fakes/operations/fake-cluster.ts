@@ -1,6 +1,6 @@
 import { readdirSync, readFileSync, rmSync } from "fs";
 import { join } from "path";
-import { deflateSync, gunzipSync, gzipSync } from "zlib";
+import { deflateSync, gzipSync } from "zlib";
 import { TerraformStack } from "cdktf";
 import type { Status } from "../../../cli/commands/status/status";
 import type { MachineReport } from "../../../cli/health/reports";
@@ -14,6 +14,7 @@ import { FakeParameters } from "./fake-parameters";
 import { changeAgents, recordOperator, runPatchScript } from "./fake-patching";
 import { FakeRecord } from "./fake-record";
 import { machineReport, marathonReport, mesosReport, workloadReport } from "./fake-reports";
+import { FakeRunCommand } from "./fake-run-command";
 import { FakeSecrets } from "./fake-secrets";
 import { FakeTerraform } from "./fake-terraform";
 import { InProcess } from "./in-process";
@@ -92,7 +93,7 @@ export class FakeCluster {
   private runner?: InProcess;
   private manifests: Array<[stack: string, manifests: NodesManifest[]]> = [];
   private readonly longOutputs: string[] = [];
-  private readonly invocations: string[] = [];
+  private readonly runCommand = new FakeRunCommand();
 
   /** Synthesizes a stack, and sets up a healthy fake cluster from it. */
   public deploy(fill: (stack: TerraformStack) => void): TerraformStack {
@@ -277,16 +278,11 @@ export class FakeCluster {
       case "get-console-output":
         return JSON.stringify({ Output: CONSOLE });
       case "send-command": {
-        const script = gunzipSync(Buffer.from(/echo (H4sI[\w+/=]+)/.exec(value("--parameters"))?.[1] ?? "", "base64")).toString();
         const machine = this.all.find(({ instanceId }) => instanceId === value("--instance-ids")) as FakeMachine;
-        const invocation = await this.runInParts(machine, script).then(
-          (output) => `Success\n${output.slice(0, 24_000)}\nmesos-constructs-standard-error`,
-          ({ message }: Error) => `Failed\n\nmesos-constructs-standard-error\n${message}\nfailed to run commands: exit status 1`,
-        );
-        return String(this.invocations.push(invocation) - 1);
+        return this.runCommand.send(value("--parameters"), (script) => this.runInParts(machine, script));
       }
       case "get-command-invocation":
-        return this.invocations[Number(value("--command-id"))];
+        return this.runCommand.invocation(value("--command-id"));
       default:
         return JSON.stringify({ Account: "123456789012" });
     }
