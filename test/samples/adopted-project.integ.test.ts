@@ -19,7 +19,7 @@ const VERSION = "1.11.24";
 describe("adopting a cluster with public files", () => {
   test("the first apply changes no application, pod, or job", async () => {
     const applications = named("marathon", "app-").map((name, index) => {
-      const { definition } = deployed(load(join(SAMPLES, "marathon", name), undefined, VERSION, CAPABLE).stack);
+      const { definition } = deployed(load(marathonSample(name), undefined, VERSION, CAPABLE).stack);
       return normalizedApp({ ...definition, id: `/app-${index}` }, VERSION, "slave_public") as JsonObject;
     });
     const pods = named("marathon", "pod-").map(

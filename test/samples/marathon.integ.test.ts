@@ -8,7 +8,7 @@ import { CAPABLE, deployed, load, Reader } from "../marathon/files/loading";
 import { warnings } from "../support/cluster";
 import { savedFile } from "../support/inputs/user-files";
 import { SAMPLES } from "./folder";
-import { marathonSample, REFUSED_POD } from "./marathon-sample";
+import { marathonSample, REFUSED_POD, TEMPLATE } from "./marathon-sample";
 
 const READERS: Record<string, Reader> = {
   app: MarathonApplication.fromFile,
@@ -39,6 +39,10 @@ const UNKNOWN: Record<string, string> = {
 describe("public definitions", () => {
   test("that Marathon refuses are refused at synthesis", () => {
     expect(() => load(join(FOLDER, REFUSED_POD), READERS.pod, undefined, CAPABLE)).toThrow("must be less than intervalSeconds");
+  });
+
+  test("with a placeholder for the image are refused at synthesis", () => {
+    expect(() => load(join(FOLDER, TEMPLATE), READERS.app, undefined, CAPABLE)).toThrow("must be a name that Docker can read");
   });
 
   test.each(readdirSync(FOLDER))("%s loads, however it is saved", (name) => {
