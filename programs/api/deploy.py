@@ -25,7 +25,6 @@ from programs.api.volumes.marathon_volumes import dropped_owners, require_consen
 from programs.api.releases.other_releases import OtherReleases
 from programs.api.releases.release_command import run_release_command
 from programs.api.releases.rollback import roll_back, working_version
-from programs.api.releases.watched_command import remove_run
 from programs.api.frameworks.step import Step, log, read_input
 from programs.shared.marathon_health import Blame, instance_counts, watch_seconds
 from programs.shared.owners import is_one_off
@@ -159,7 +158,7 @@ def deploy(step):
     blames, version = start_deployment(resource)
     differed = blames is not None
     if command is not None:
-        remove_run(command)
+        command.remove()
 
     step.if_left = "a deployment of %s can still be open; %s. %s" % (resource.id, step.again, ELECTION_RISK) if differed else None
     # Without a version to return to, instances may fail until the timeout, for example while their database starts.

@@ -11,5 +11,5 @@ def team_of(name, teams):
 
 def is_one_off(app):
     # type: (Dict[str, Any]) -> bool
-    """Whether this is the temporary application of the command `run`."""
+    """Whether this is the temporary application of the command `run`, or of a `releaseCommand`."""
     return "mesos-constructs.run" in (app.get("labels") or {})

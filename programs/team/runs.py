@@ -7,7 +7,7 @@ from programs.api.frameworks.framework_client import FrameworkClient, Unavailabl
 from programs.api.frameworks.marathon_client import MarathonResource
 from programs.api.frameworks.metronome_client import read_job
 from programs.api.frameworks.step import Step, log
-from programs.api.releases.watched_command import outcome_of, read_run, remove_run, start_run, watched_definition
+from programs.api.releases.watched_command import Run, outcome_of, watched_definition
 from programs.team.deployment_limit import wait_for_deployment
 from programs.team.inputs import complete_application
 from programs.team.variables import add_prefix, variables_in_container
@@ -50,16 +50,16 @@ def run_command(step, share, asked):
         step.fail("the team's agents have changed since the last release of %s; release it again first" % resource.id)
 
     definition = team_run_definition(share, asked, application)
-    run = resource.for_part("apps", definition["id"])
+    run = Run(step, ("apps", definition["id"]))
     if run.read() is not None:
         unknown_result(step, "an earlier request has started %s" % run.id)
 
     wait_for_deployment(step, share, run.id)
     log("%s%s." % (RUN_STREAMS, run.id[1:].replace("/", "_")))
     try:
-        start_run(run, definition)
+        run.start(definition)
         while True:
-            outcome = outcome_of(run.id, read_run(run))
+            outcome = outcome_of(run.id, run.poll())
             if outcome is None:
                 step.wait_or_fail("%s has not ended" % run.id)
             elif outcome.status is None:
@@ -67,7 +67,7 @@ def run_command(step, share, asked):
             else:
                 return outcome.status
     finally:
-        remove_run(run)
+        run.remove()
 
 
 def run_job(step):

@@ -51,13 +51,21 @@ class FrameworkClient(object):
             reasons = []
             for _ in range(len(self.endpoints)):
                 try:
-                    return self._request(self.endpoints[0], method, path, body)
+                    return self.call_once(method, path, body)
                 except Unavailable as reason:
                     reasons.append(str(reason))
-                    self.endpoints.append(self.endpoints.pop(0))
                     if method != "GET":
                         raise
             self.step.wait_for_leader("no instance is available: " + "; ".join(reasons))
+
+    def call_once(self, method, path, body=None):
+        # type: (str, str, Any) -> Tuple[int, Any]
+        """Asks one instance. If that is unavailable, the next call asks a different one."""
+        try:
+            return self._request(self.endpoints[0], method, path, body)
+        except Unavailable:
+            self.endpoints.append(self.endpoints.pop(0))
+            raise
 
     def get(self, path, if_absent=None):
         # type: (str, Any) -> Any

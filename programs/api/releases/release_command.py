@@ -15,15 +15,7 @@ from programs.api.frameworks.marathon_client import MarathonResource
 from programs.api.frameworks.step import PAUSE, Step, log
 from programs.api.releases.release_advice import failure_advice
 from programs.api.releases.task_output import read_output
-from programs.api.releases.watched_command import (
-    Outcome,
-    SharedRun,
-    how_to_delete,
-    outcome_of,
-    remove_run,
-    start_run,
-    watched_definition,
-)
+from programs.api.releases.watched_command import Outcome, SharedRun, outcome_of, watched_definition
 from programs.shared.reminders import pause
 
 # As in lib/contracts/programs/release-command.ts.
@@ -67,7 +59,7 @@ class ReleaseCommand(object):
         if outcome is None:
             log("running releaseCommand as %s" % self.run.id)
             self.step.deadline = time.time() + self.step.config["seconds"]
-            start_run(self.run, self.definition)
+            self.run.start(self.definition)
             outcome = self._wait()
         lines = self._last_lines(outcome.failure)
 
@@ -96,7 +88,7 @@ class ReleaseCommand(object):
             if outcome and (outcome.status == 0 or was_watched) and self._is_own(current):
                 return outcome
             if outcome or not current.get("tasks"):
-                remove_run(self.run)
+                self.run.remove()
             else:
                 was_watched = True
                 self.step.log_once("waiting for the releaseCommand of an earlier deployment")
@@ -136,14 +128,14 @@ class ReleaseCommand(object):
         # type: (str, List[str], bool) -> NoReturn
         """A command that may still run keeps its application, so that no second one starts."""
         if may_still_run:
-            lines = lines + ["%s can still run; when it has ended, %s" % (self.run.id, how_to_delete(self.run))]
+            lines = lines + ["%s can still run; when it has ended, %s" % (self.run.id, self.run.how_to_delete())]
         else:
-            remove_run(self.run)
+            self.run.remove()
         self.step.fail("\n  ".join(["%s has not changed: releaseCommand %s" % (self.application_id, event)] + lines))
 
 
 def run_release_command(resource):
-    # type: (MarathonResource) -> Optional[MarathonResource]
+    # type: (MarathonResource) -> Optional[SharedRun]
     """Fails unless the command succeeds. Returns its application, which the caller removes, or None if the release needs no command."""
     step, config = resource.step, resource.step.config
     if resource.kind != "apps" or COMMAND_LABEL not in config["definition"].get("labels", {}):

@@ -28,26 +28,69 @@ class Outcome(object):
         self.may_still_run = may_still_run
 
 
-class SharedRun(MarathonResource):
+class Run(MarathonResource):
+    """The temporary application of a command."""
+
+    def poll(self):
+        # type: () -> Optional[Json]
+        return self.read(("tasks", "lastTaskFailure"))
+
+    def start(self, definition):
+        # type: (Json) -> None
+        """Returns once Marathon has an application with this ID."""
+        while True:
+            try:
+                status, response = self.call("POST", "/v2/apps", definition)
+            except Unavailable as reason:
+                self.step.wait_for_leader(str(reason))
+                continue
+            # After a lost response, the application exists already.
+            if status == 201 or self.read() is not None:
+                return
+            if status != 409 and (status != 403 or "deployments" not in response.get("message", "")):
+                # The text of an error can quote the application's secrets.
+                self.step.fail("Marathon rejected %s with HTTP %d, so the command has not run" % (self.id, status))
+            self.step.log_and_wait("%s waits for the end of an earlier deployment" % self.id)
+
+    def remove(self):
+        # type: () -> None
+        """A failure here must not hide the result."""
+        for _ in range(len(self.endpoints) + 1):
+            try:
+                if self._try_removal():
+                    return
+            except Unavailable:
+                continue
+        log("could not remove %s; %s" % (self.id, self.how_to_delete()))
+
+    def how_to_delete(self):
+        # type: () -> str
+        return "ask the platform to delete it" if self.step.config.get("isOfTeam") else "delete it in Marathon's UI"
+
+    def _try_removal(self):
+        # type: () -> bool
+        return self.call("DELETE", self.path + "?force=true")[0] in (200, 202, 404)
+
+
+class SharedRun(Run):
     """Has an ID that other deployments use too. The step of a killed deployment keeps running, so two of them can watch it at once."""
 
     version = None  # type: Optional[str]
 
     def poll(self):
         # type: () -> Optional[Json]
-        current = read_run(self)
+        current = Run.poll(self)
         self.version = (current or {}).get("version")
         return current
 
-    def is_replaced(self):
+    def _try_removal(self):
         # type: () -> bool
-        """Whether a different deployment has started its command since the last poll."""
+        """Spares a command that a different deployment has started since the last poll. Without an answer, it could be one."""
         # call() would wait for a leader, and its failure would hide the command's result.
-        try:
-            status, response = self._request(self.endpoints[0], "GET", self.path, None)
-        except Unavailable:
-            return False
-        return status == 200 and response["app"].get("version") != self.version
+        status, response = self.call_once("GET", self.path)
+        if status != 200:
+            return status == 404
+        return response["app"].get("version") != self.version or Run._try_removal(self)
 
 
 def watched_definition(application, name, words):
@@ -57,32 +100,9 @@ def watched_definition(application, name, words):
     return one_off_definition(application, name, SCRIPT % {"words": quoted, "success": SUCCESS_STATUS}, "exec sleep 86400")
 
 
-def read_run(run):
-    # type: (MarathonResource) -> Optional[Json]
-    return run.read(("tasks", "lastTaskFailure"))
-
-
-def start_run(run, definition):
-    # type: (MarathonResource, Json) -> None
-    """Returns once Marathon has an application with this ID."""
-    while True:
-        try:
-            status, response = run.call("POST", "/v2/apps", definition)
-        except Unavailable as reason:
-            run.step.wait_for_leader(str(reason))
-            continue
-        # After a lost response, the application exists already.
-        if status == 201 or run.read() is not None:
-            return
-        if status != 409 and (status != 403 or "deployments" not in response.get("message", "")):
-            # The text of an error can quote the application's secrets.
-            run.step.fail("Marathon rejected %s with HTTP %d, so the command has not run" % (run.id, status))
-        run.step.log_and_wait("%s waits for the end of an earlier deployment" % run.id)
-
-
 def outcome_of(name, current):
     # type: (str, Optional[Json]) -> Optional[Outcome]
-    """None while the command runs, or waits for its start. `current` is the result of `read_run()`."""
+    """None while the command runs, or waits for its start. `current` is the result of `Run.poll()`."""
     if current is None:
         return Outcome(reason="%s was removed" % name)
 
@@ -104,22 +124,3 @@ def outcome_of(name, current):
     if any(not task["id"].endswith(FIRST_ATTEMPT) for task in tasks):
         return Outcome(reason="the task of %s was killed" % name)
     return None
-
-
-def remove_run(run):
-    # type: (MarathonResource) -> None
-    """A failure here must not hide the result."""
-    for _ in range(len(run.endpoints) + 1):
-        try:
-            if isinstance(run, SharedRun) and run.is_replaced():
-                return
-            if run.call("DELETE", run.path + "?force=true")[0] in (200, 202, 404):
-                return
-        except Unavailable:
-            continue
-    log("could not remove %s; %s" % (run.id, how_to_delete(run)))
-
-
-def how_to_delete(run):
-    # type: (MarathonResource) -> str
-    return "ask the platform to delete it" if run.step.config.get("isOfTeam") else "delete it in Marathon's UI"

@@ -6,7 +6,6 @@ from program_case import LOST, ProgramCase, in_turn, new_step
 from programs.api.frameworks.marathon_client import MarathonResource
 from programs.api.releases.release_command import ReleaseCommand, name_of_run, run_release_command
 from programs.api.releases.task_output import TaskOutput
-from programs.api.releases.watched_command import remove_run
 
 Json = dict[str, Any]
 
@@ -162,10 +161,18 @@ class ReleaseCommands(ProgramCase):
         self.assert_fails(message, lambda: self.release([NONE, own(ended(3))], **newer))
         self.assertEqual(self.requests(), [START])
 
-        for check, requests in [(newer[CHECK], []), (own({}), [REMOVE]), (LOST, [REMOVE])]:
+    def test_removes_the_command_only_if_marathon_confirms_its_version(self):
+        for check, requests in [
+            (own({}), [REMOVE]),
+            (in_turn(LOST, own({})), [REMOVE]),
+            (foreign({"version": "2"}), []),
+            (NONE, []),
+            (LOST, []),
+            ((403, {}), []),
+        ]:
             with self.case(check):
                 self.answers = {READ_SHOP: {"app": OLD}, POLL: own(SUCCESS), CHECK: check, REMOVE: {}}
-                remove_run(run_release_command(resource()))
+                run_release_command(resource()).remove()
                 self.assertEqual(self.requests(), requests)
 
     def test_does_not_take_the_result_of_a_deployment_that_was_quicker(self):
