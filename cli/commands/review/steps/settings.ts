@@ -1,4 +1,3 @@
-import { RELEASE_COMMAND_LABEL } from "../../../../lib/contracts/programs/release-command";
 import { DESCRIPTION_KEY } from "../../../../lib/contracts/stack/description-key";
 import type { SettingDescription } from "../../../../lib/contracts/stack/setting-description";
 import type { TeamRequest } from "../../../../lib/contracts/teams/request";
@@ -8,6 +7,7 @@ import { StackJson } from "../../../stacks/stacks";
 import { fieldDifferences } from "../reading/differences";
 import { PlannedStack, Resource, withoutKeys } from "../reading/planned-stack";
 import { changedKeys, keysOf, Value } from "../reading/values";
+import { ofReleaseCommand, onlyScales } from "./release-command";
 import { Consequence } from "./services";
 import { kindOf, ofChange, Removal } from "./setting-losses";
 import { deployedElsewhere, partsOf } from "./setting-moves";
@@ -129,17 +129,6 @@ const METRONOME_RESTARTS: Consequence = {
   text: say`A different job has dependencies, so Metronome's leader can restart. Active runs continue.`,
 };
 
-/** The library derives the strategy and a constraint from the number of instances. */
-function ofReleaseCommand(values: Value, keys: readonly string[]): Consequence[] {
-  const command = parseJson<Record<string, string> | null>(values.get("labels").text)?.[RELEASE_COMMAND_LABEL];
-  const onlyScales = keys.includes("instances") && keys.every((key) => /^(instances|upgradeStrategy|constraints)$/.test(key));
-  if (command === undefined || onlyScales) {
-    return [];
-  }
-  const shown = values.get("labels").isSensitive ? "(sensitive)" : command;
-  return [{ text: say`Its releaseCommand runs first: ${shown}` }];
-}
-
 function withConsequences(first: Phrase, consequences: readonly Consequence[]): Pick<Step, "text" | "risks"> {
   return {
     text: joined([first, ...consequences.map(({ text }) => text)], " "),
@@ -178,7 +167,8 @@ function deploymentStep(
     const why = isReadable
       ? say`The state does not say what runs now, as after a failed apply.`
       : say`The plan hides its values.`;
-    return { action: "deploy", text: say`Deploy ${name}. ${why}`, risks: ["unknown"], differences };
+    const { text } = withConsequences(say`Deploy ${name}. ${why}`, ofReleaseCommand(values.after, "can run"));
+    return { action: "deploy", text, risks: ["unknown"], differences };
   }
   if (keys.length === 0 && changedKeys(values).includes("share")) {
     return { action: "deploy", text: say`Deploy ${name} again, if the platform's change of the team's share affects it.` };
@@ -194,7 +184,7 @@ function deploymentStep(
   const first = isNew ? say`Deploy the new ${name}.` : say`Deploy ${name}.`;
   const restartsMetronome = !isNew && subjectOf(cleanup) === "job" && dependentJobs.some((job) => job !== step);
   const consequences = [
-    ...ofReleaseCommand(values.after, keys),
+    ...(onlyScales(values, keys) ? [] : ofReleaseCommand(values.after, "runs")),
     ...ofChange(removal ?? cleanup?.removal, values, keys),
     ...(restartsMetronome ? [METRONOME_RESTARTS] : []),
   ];
