@@ -1,5 +1,6 @@
 import { Command, Help } from "commander";
-import { ALIAS, PLAIN_COMMAND, SHORT_COMMAND } from "../lib/core/command";
+import { NPX, PLAIN_COMMAND } from "../lib/core/command";
+import { BARE_COMMAND, LAUNCHER, SHORT_COMMAND } from "./launcher";
 import { LOCKING_COMMANDS } from "./software/write-lock";
 
 const MAX_COLUMNS = 100;
@@ -74,12 +75,12 @@ const EXAMPLES: Readonly<Record<string, Readonly<Record<string, string>>>> = {
     "--trial": "Start a project with a small cluster",
     "--team search --name prod --region us-east-2": "Start the project of a team, for the cluster prod in Ohio",
   },
-  local: { up: "Boot the cluster on this computer", "run -- mesos-constructs status": "Show the health of that cluster" },
+  local: { up: "Boot the cluster on this computer", [`run -- ${BARE_COMMAND} status`]: "Show the health of that cluster" },
   "local up": { "": "Boot the cluster on this computer", "--packages ./debs": "Boot it with your own build of Mesos" },
   "local join": { "../platform": "In a team's project, use the local cluster of the platform" },
   "local run": {
     "-- npm run deploy": "Deploy a change to the local cluster",
-    [`-- ${PLAIN_COMMAND} logs /hello`]: "Read the log of a local application",
+    [`-- ${BARE_COMMAND} logs /hello`]: "Read the log of a local application",
   },
   "local list": { "": "Find the address of a local application" },
   "local power-off": { "my-cluster-master-1": "See how the cluster copes with the loss of a machine" },
@@ -95,7 +96,10 @@ const EXAMPLES: Readonly<Record<string, Readonly<Record<string, string>>>> = {
 
 /** Adds the examples to the help of every command, and keeps all help narrow enough to read. */
 export function addHelp(program: Command): void {
-  program.addHelpText("after", `\nTo type the commands as the examples show them, define an alias in your shell:\n  ${ALIAS}`);
+  program.addHelpText(
+    "after",
+    `\nIn a project from init or adopt, start each command with ${LAUNCHER}.\nIf your project lacks that file, use: ${NPX}`,
+  );
   const visit = (command: Command, words: readonly string[]) => {
     command.configureHelp({ ...command.configureHelp(), ...LAYOUT });
     if (words.join(" ") in EXAMPLES) {
@@ -108,7 +112,8 @@ export function addHelp(program: Command): void {
 
 function examplesOf(words: readonly string[]): string {
   // These commands never run below `local run`.
-  const program = ["init", "local", ...LOCKING_COMMANDS].includes(words[0]) ? PLAIN_COMMAND : SHORT_COMMAND;
+  const inProject = ["local", ...LOCKING_COMMANDS].includes(words[0]) ? BARE_COMMAND : SHORT_COMMAND;
+  const program = words[0] === "init" ? PLAIN_COMMAND : inProject;
   const examples = Object.entries(EXAMPLES[words.join(" ")]).map(
     ([rest, purpose]) => `  # ${purpose}\n  ${[program, ...words, rest].join(" ").trimEnd()}`,
   );

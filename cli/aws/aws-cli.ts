@@ -1,6 +1,6 @@
 import type { AwsCredentials } from "../../lib/contracts/manifests/access";
-import { AWS } from "../../lib/core/command";
 import { Failure } from "../failure";
+import { AWS } from "../launcher";
 import { parseOutput } from "../subprocess/json-output";
 import { Arguments, ProcessOptions, TimedOut, tryProcess } from "../subprocess/subprocess";
 import { printError } from "../terminal/output";

@@ -1,7 +1,7 @@
-import { cdkCommand } from "../../lib/core/command";
 import { callAws, checkAccount } from "../aws/instances";
 import { groupsOf } from "../collections";
 import { Failure } from "../failure";
+import { cdkCommand } from "../launcher";
 import { ClusterMachine } from "./cluster-machine";
 import { isOutdatedInGroup, LaunchedInstance } from "./outdated";
 import { awsCommand } from "./remote";

@@ -1,7 +1,7 @@
 import { isDeepStrictEqual } from "node:util";
 import { MOVING, STAGE_PARAMETER, StageRecord } from "../../lib/contracts/voters/stages";
-import { cdkCommand } from "../../lib/core/command";
 import { Failure } from "../failure";
+import { cdkCommand } from "../launcher";
 import { withoutEscapes } from "../stacks/manifests";
 import type { StackJson } from "../stacks/stacks";
 import type { Cluster, DeployedStack } from "./cluster";

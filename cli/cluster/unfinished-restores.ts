@@ -1,5 +1,5 @@
-import { cdkCommand } from "../../lib/core/command";
 import { Failure } from "../failure";
+import { cdkCommand } from "../launcher";
 import type { Cluster, Nodes } from "./cluster";
 
 /** The construct paths of components that have `snapshotIds`, and lack volumes in the state. Only a deployment completes their restore. */

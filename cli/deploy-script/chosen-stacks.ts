@@ -1,6 +1,6 @@
 import minimatch from "minimatch";
-import { advised } from "../../lib/core/command";
 import { Failure } from "../failure";
+import { advised } from "../launcher";
 import { secretsOf } from "../secrets/generated";
 import { teamImportsOf } from "../stacks/manifests";
 import { readStacks, stackNamesIn } from "../stacks/stacks";

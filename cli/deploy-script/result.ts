@@ -1,6 +1,6 @@
 import { LOSS_VARIABLE } from "../../lib/contracts/stack/loss-variable";
-import { advised, cdkCommand, COMMAND } from "../../lib/core/command";
 import { shellQuote } from "../../lib/machine/files/formats";
+import { advised, cdkCommand, COMMAND } from "../launcher";
 import { printable } from "../terminal/escape";
 import { causeOf } from "./causes";
 import { DeploymentLog } from "./deployment-log";

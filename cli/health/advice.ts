@@ -1,9 +1,9 @@
 import { parallelismFor } from "../../lib/contracts/stack/parallelism";
-import { cdkCommand } from "../../lib/core/command";
 import { Cluster, DeployedStack } from "../cluster/cluster";
 import { ClusterMachine } from "../cluster/cluster-machine";
 import { namesOf, rangesOf } from "../cluster/names";
 import { loginCommand } from "../cluster/remote";
+import { cdkCommand } from "../launcher";
 import { ClusterHealth } from "./cluster-health";
 import { ifAnswered } from "./reading";
 

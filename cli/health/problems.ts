@@ -1,6 +1,5 @@
 import type { FrameworkManifest } from "../../lib/contracts/manifests/operations";
 import { teamOf } from "../../lib/contracts/manifests/teams";
-import { cdkCommand } from "../../lib/core/command";
 import { CHECK_CREDENTIALS } from "../aws/aws-cli";
 import { ClusterMachine } from "../cluster/cluster-machine";
 import { namesOf } from "../cluster/names";
@@ -9,6 +8,7 @@ import { PoolMember } from "../cluster/scaling-pool";
 import { unfinishedRestores } from "../cluster/unfinished-restores";
 import { groupsOf } from "../collections";
 import { Failure } from "../failure";
+import { cdkCommand } from "../launcher";
 import { minuteText } from "../terminal/formats";
 import {
   Advice,

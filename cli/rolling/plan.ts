@@ -1,10 +1,10 @@
-import { cdkCommand } from "../../lib/core/command";
 import { Cluster } from "../cluster/cluster";
 import { ClusterMachine } from "../cluster/cluster-machine";
 import { namesOf } from "../cluster/names";
 import { checkSameStage } from "../cluster/stage-records";
 import { Failure } from "../failure";
 import { agentsOf, ClusterHealth } from "../health/cluster-health";
+import { cdkCommand } from "../launcher";
 import { canEndTasks, Impact, needsDrain } from "./impact";
 import { Batch } from "./order";
 import { refusalOf } from "./refusals";

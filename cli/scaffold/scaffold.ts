@@ -1,5 +1,6 @@
 import { satisfies } from "semver";
 import { Cdk, cdkScripts } from "../../lib/core/project-scripts";
+import { LAUNCHER_FILE, LAUNCHER_TEXT } from "../launcher";
 
 /** The project's `.prettierrc` has the same width. */
 export const WIDTH = 130;
@@ -163,6 +164,7 @@ export function scaffold(stackName: string, library: LibraryPackage, options: Pa
     "jest.config.json": json({ transform: { "\\.ts$": "@swc/jest" }, setupFilesAfterEnv: ["./jest.setup.js"] }),
     "jest.setup.js": JEST_SETUP,
     "main.test.ts": TEST,
+    [LAUNCHER_FILE]: LAUNCHER_TEXT,
     ...(hasMachines && { "write-machines.ts": WRITE_MACHINES }),
     ".gitignore": hasMachines ? IGNORED : IGNORED.replace(`${MACHINES_OUTPUT}/\n`, ""),
   };

@@ -1,7 +1,7 @@
 import { posix } from "node:path";
 import type { GeneratedSecret, SecretList } from "../../lib/contracts/secrets/secret-list";
-import { cdkCommand } from "../../lib/core/command";
 import { Failure } from "../failure";
+import { cdkCommand } from "../launcher";
 import { Stack, StackJson } from "../stacks/stacks";
 
 /** Recipes by parameter name. */

@@ -1,8 +1,8 @@
 import { withoutLogin } from "../../lib/contracts/software/software-list";
-import { SHORT_COMMAND } from "../../lib/core/command";
 import { AptRepository } from "../../lib/machine/machine-fragment";
 import { Architecture } from "../../lib/machine/placeholders";
 import { Failure, Fault } from "../failure";
+import { SHORT_COMMAND } from "../launcher";
 import { fetchBytes, firstServed } from "./download";
 import { Keyring, Signature } from "./keyring";
 import { fetchIndex, IndexedPackage, joinUrl, PackageIndex, Dependency } from "./package-index";

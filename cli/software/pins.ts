@@ -1,10 +1,10 @@
 import { LockedFile, Requirement } from "../../lib/contracts/software/lock-file";
 import { withoutLogin } from "../../lib/contracts/software/software-list";
-import { SHORT_COMMAND } from "../../lib/core/command";
 import { SigningKey } from "../../lib/machine/machine-fragment";
 import { pinningCode } from "../../lib/machine/software/repository-files";
 import { Vendor, VENDORS } from "../../lib/machine/software/vendors";
 import { Failure } from "../failure";
+import { SHORT_COMMAND } from "../launcher";
 
 /** The advice for keys that the stack does not pin. A server's word is no reason to trust them. */
 export function verifyAndPin(key: SigningKey, found: ReadonlyArray<{ readonly fingerprint: string }>): string {

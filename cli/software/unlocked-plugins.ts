@@ -1,5 +1,5 @@
-import { currentPlugins, LOCK_PLUGINS, readPluginLock } from "../../lib/contracts/software/plugin-lock";
-import { cdkCommand } from "../../lib/core/command";
+import { currentPlugins, readPluginLock } from "../../lib/contracts/software/plugin-lock";
+import { cdkCommand, COMMAND } from "../launcher";
 import { pluginNeedsOf } from "../stacks/manifests";
 import { Stack } from "../stacks/stacks";
 
@@ -8,7 +8,7 @@ export function unlockedPlugins(command: string, stacks: readonly Stack[]): Arra
   return pluginNeedsOf(stacks).flatMap(({ path, lockFile, request, synthesized }) => {
     const locked = currentPlugins(readPluginLock(command, lockFile), path, request);
     if (locked === undefined) {
-      return { path, what: `${lockFile} lacks them`, fix: `run ${LOCK_PLUGINS}, and then ${cdkCommand("synth")}` };
+      return { path, what: `${lockFile} lacks them`, fix: `run \`${COMMAND} lock-plugins\`, and then ${cdkCommand("synth")}` };
     }
     return locked.map(({ sha256 }) => sha256).join() === synthesized?.join()
       ? []

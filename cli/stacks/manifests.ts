@@ -2,8 +2,8 @@ import type { BuildLocal, MirrorLocal, ObjectsLocal, StepsLocal } from "../../li
 import type { ManifestLocal, NodesManifest } from "../../lib/contracts/manifests/nodes";
 import type { PluginNeeds, PluginsLocal } from "../../lib/contracts/software/plugin-lock";
 import type { TeamLocal, TeamNames } from "../../lib/contracts/teams/call";
-import { cdkCommand } from "../../lib/core/command";
 import { Failure } from "../failure";
+import { cdkCommand } from "../launcher";
 import { Stack } from "./stacks";
 
 /** The descriptions of a stack's groups, pools, and existing hosts. */

@@ -4,9 +4,9 @@ import type { BuildLocal } from "../../lib/contracts/manifests/locals";
 import type { ManifestLocal } from "../../lib/contracts/manifests/nodes";
 import type { SecretList } from "../../lib/contracts/secrets/secret-list";
 import { REJECTED_STACKS } from "../../lib/contracts/software/rejected-stacks";
-import { cdkCommand } from "../../lib/core/command";
 import { getOrCreate } from "../collections";
 import { Failure } from "../failure";
+import { cdkCommand } from "../launcher";
 
 /** Settings of the AWS provider that choose the account and the region. */
 export interface Provider {

@@ -1,6 +1,6 @@
-import { cdkCommand, COMMAND } from "../../lib/core/command";
 import { awsOf } from "../aws/account";
 import { Failure } from "../failure";
+import { cdkCommand, COMMAND } from "../launcher";
 import { secretsOf } from "../secrets/generated";
 import { ParameterStore } from "../secrets/parameter-store";
 import { Stack } from "../stacks/stacks";

@@ -9,36 +9,33 @@ export const LOCAL_CONTEXT = "mesos-constructs:local";
 export const PLAIN_COMMAND = "mesos-constructs";
 
 /** The flag keeps npx from fetching a package of the same name outside the project. */
-const NPX = "npx --no-install mesos-constructs";
+export const NPX = "npx --no-install mesos-constructs";
 
-/** The line for a user's shell that makes `PLAIN_COMMAND` work in every project. */
-export const ALIAS = `alias ${PLAIN_COMMAND}='${NPX}'`;
+/** The starts of advised commands. `launcher` is a project's shorter way to start the library's command. */
+export function commandStarts(launcher?: string) {
+  const LOCAL = `${launcher ?? NPX} local`;
+  const advised = (program: string) => (IS_REHEARSAL ? `${LOCAL} run -- ${program}` : program);
+  const SHORT_COMMAND = advised(launcher ?? PLAIN_COMMAND);
 
-/** How users start the command `local`. */
-export const LOCAL = `${NPX} local`;
-
-/** How users start a program so that it reaches the same cluster as this process. In a pipe or a list, each such program needs this. */
-export function advised(program: string): string {
-  return IS_REHEARSAL ? `${LOCAL} run -- ${program}` : program;
+  return {
+    /** How users start the command `local`. */
+    LOCAL,
+    /** How users start a program so that it reaches the same cluster as this process. In a pipe or a list, each such program needs this. */
+    advised,
+    /** The library's command without npx, for short messages. */
+    SHORT_COMMAND,
+    /** How users start the library's command. */
+    COMMAND: IS_REHEARSAL ? SHORT_COMMAND : (launcher ?? NPX),
+    AWS: advised("aws"),
+    /** How users run a subcommand of cdktn or cdktf. It depends on their project, so no deployed text may contain it. */
+    cdkCommand: (action: CdkAction, ...args: string[]) => advised(cdkWords(action, args).join(" ")),
+    /** How users start Terraform for a stack. They go to the stack's folder first, but `local run` works only in the project's folder. */
+    terraformFor: (stackId: string) => (IS_REHEARSAL ? advised(`terraform -chdir=cdktf.out/stacks/${stackId}`) : "terraform"),
+  };
 }
 
-/** The library's command without npx, for short messages. */
-export const SHORT_COMMAND = advised(PLAIN_COMMAND);
-
-/** How users start the library's command. */
-export const COMMAND = IS_REHEARSAL ? SHORT_COMMAND : NPX;
-
-/** How users run a subcommand of cdktn or cdktf. It depends on their project, so no deployed text may contain it. */
-export function cdkCommand(action: CdkAction, ...args: string[]): string {
-  return advised(cdkWords(action, args).join(" "));
-}
-
-export const AWS = advised("aws");
-
-/** How users start Terraform for a stack. They go to the stack's folder first, but `local run` works only in the project's folder. */
-export function terraformFor(stackId: string): string {
-  return IS_REHEARSAL ? advised(`terraform -chdir=cdktf.out/stacks/${stackId}`) : "terraform";
-}
+// A stack must not depend on the project's launcher, because a changed text can restart services. Only cli/launcher.ts uses it.
+export const { advised, SHORT_COMMAND, COMMAND, AWS, cdkCommand, terraformFor } = commandStarts();
 
 /** The forms in which the messages of `programs/` advise a command. */
 const ADVICE_IN_PROGRAM = new RegExp(

@@ -15,12 +15,12 @@ const parsed = (line: string) => pathOf(parsedCommand(line.split(" ").slice(1)))
 
 const [PROGRAM, ...COMMANDS] = commandsFrom(createProgram());
 
-test("the overview groups the commands by purpose, starts with status, and shows the alias", () => {
+test("the overview groups the commands by purpose, starts with status, and says how to start them", () => {
   const overview = helpOf(PROGRAM);
   expect(/^ {2}[a-z]+/m.exec(overview)?.[0]).toBe("  status");
   expect(overview).toMatch(/^Look at a running cluster:\n[^]*^Change a running cluster:\n[^]*^Prepare a deployment:\n/m);
   expect(overview).not.toContain("Commands:");
-  expect(overview).toContain("alias mesos-constructs='npx --no-install mesos-constructs'");
+  expect(overview).toMatch(/with \.\/mesos\.\n.* use: npx --no-install mesos-constructs\n$/);
 });
 
 test("all help fits into 100 columns", () => {

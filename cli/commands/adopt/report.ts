@@ -1,4 +1,5 @@
 import { groupsOf } from "../../collections";
+import { LAUNCHER } from "../../launcher";
 import { printable } from "../../terminal/escape";
 import { Danger } from "./dangers/danger";
 import { Inventory, Note } from "./inventory";
@@ -19,10 +20,10 @@ export interface Findings {
 
 const NEXT_STEPS = `\`\`\`sh
 npm install
-npm test                                          # checks the types, and saves a snapshot of all machines
+npm test                # checks the types, and saves a snapshot of all machines
 npm run synth
-npx --no-install mesos-constructs adopt --preview # shows each file that would change, and changes nothing
-npm run deploy                                    # one rolling update
+${LAUNCHER} adopt --preview # shows each file that would change, and changes nothing
+npm run deploy          # one rolling update
 \`\`\`
 
 You need Terraform 1.7 or later.

@@ -1,8 +1,8 @@
 import { KNOWN_AFTER_APPLY } from "../../../lib/contracts/software/software-list";
-import { AWS, SHORT_COMMAND } from "../../../lib/core/command";
 import { checkedLocation } from "../../aws/account";
 import { AwsCli } from "../../aws/aws-cli";
 import { Failure, Fault } from "../../failure";
+import { AWS, SHORT_COMMAND } from "../../launcher";
 import { forEachMachine, keyName, parameterNames, Secrets, secretsOf } from "../../secrets/generated";
 import { ParameterStore } from "../../secrets/parameter-store";
 import { manifestsOf } from "../../stacks/manifests";

@@ -1,8 +1,8 @@
 import { Command } from "commander";
 import { readLock } from "../../../lib/contracts/software/lock-file";
-import { cdkCommand } from "../../../lib/core/command";
 import { awsOf } from "../../aws/account";
 import { Failure } from "../../failure";
+import { cdkCommand } from "../../launcher";
 import { unlockedPlugins } from "../../software/unlocked-plugins";
 import { buildsOf, lockFileOf, manifestsOf } from "../../stacks/manifests";
 import { readStacks, Stack, StackOptions, STACKS_ARGUMENT } from "../../stacks/stacks";

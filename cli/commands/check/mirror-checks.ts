@@ -10,9 +10,9 @@ import {
   unconfirmedPackages,
 } from "../../../lib/contracts/software/lock-file";
 import { SoftwareList } from "../../../lib/contracts/software/software-list";
-import { SHORT_COMMAND } from "../../../lib/core/command";
 import { isInS3 } from "../../../lib/machine/software/s3-downloads";
 import { AwsCli } from "../../aws/aws-cli";
+import { SHORT_COMMAND } from "../../launcher";
 import { checksumOf } from "../../software/download";
 import { Bucket } from "../../software/mirror-bucket";
 import { formerSigner } from "../../software/pins";

@@ -1,6 +1,6 @@
-import { AWS } from "../../../lib/core/command";
 import { AwsCli } from "../../aws/aws-cli";
 import { Failure } from "../../failure";
+import { AWS } from "../../launcher";
 import { Verdict, warning } from "./findings";
 
 /** A quota in Service Quotas. */

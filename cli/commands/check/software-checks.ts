@@ -10,11 +10,11 @@ import {
   SoftwareList,
   withoutLogin,
 } from "../../../lib/contracts/software/software-list";
-import { COMMAND, SHORT_COMMAND } from "../../../lib/core/command";
 import { Package } from "../../../lib/machine/machine-fragment";
 import { isInS3 } from "../../../lib/machine/software/s3-downloads";
 import { AwsCli, TRANSFER_SECONDS } from "../../aws/aws-cli";
 import { getOrCreate } from "../../collections";
+import { COMMAND, SHORT_COMMAND } from "../../launcher";
 import { askFor, downloadWithProgress, fetchBytes, RemoteFile, verifyChecksum } from "../../software/download";
 import { day, hasExpired, Key, longestValid } from "../../software/keyring";
 import { selectPackage, withDependencies } from "../../software/package-index";

@@ -1,6 +1,6 @@
-import { AWS } from "../../../lib/core/command";
 import { AwsCli } from "../../aws/aws-cli";
 import { Failure } from "../../failure";
+import { AWS } from "../../launcher";
 import { machinesProvider, metadataOf, resourcesOf } from "../../stacks/resources";
 import { literal, Stack } from "../../stacks/stacks";
 import { mapConcurrently } from "../../subprocess/subprocess";

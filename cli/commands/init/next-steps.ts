@@ -1,4 +1,4 @@
-import { COMMAND, LOCAL } from "../../../lib/core/command";
+import { LAUNCHER } from "../../launcher";
 import { cdkFor, CDKTN_NODE, MACHINES_OUTPUT } from "../../scaffold/scaffold";
 import { columns } from "../../terminal/output";
 import { Choices, MONTHLY_DOLLARS } from "./choices";
@@ -8,9 +8,10 @@ const COMMANDS = [
   ["npm run synth", "write the Terraform stack into cdktf.out"],
   ["npm run machines", `write each machine's cloud-config and files into ${MACHINES_OUTPUT}`],
   ["npm run cost", "estimate the monthly cost"],
-  [`${LOCAL} up`, "boot the cluster on this computer, without AWS"],
+  [`${LAUNCHER} local up`, "boot the cluster on this computer, without AWS"],
   ["npm run diff", "show the plan, and change nothing"],
   ["npm run deploy", "create the secrets in AWS, show the plan, and ask"],
+  [`${LAUNCHER} status`, "show the deployed cluster's health"],
   ["npm run output", "show the deployed cluster's addresses"],
   ["npm run destroy", "delete the cluster"],
 ];
@@ -27,7 +28,7 @@ function teamSteps(team: string, { name, region }: Choices, nodeVersion: string)
     ["npm run diff", "show the plan, and change nothing"],
     ["npm run deploy", "show the plan, ask, and release"],
     ["npm run output", "show the applications' addresses"],
-    [`${COMMAND} logs /${team}/web`, "print the application's output"],
+    [`${LAUNCHER} logs /${team}/web`, "print the application's output"],
     ["npm run destroy", "remove the applications and jobs"],
   ]);
 

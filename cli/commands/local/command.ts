@@ -1,5 +1,7 @@
 import { Command } from "commander";
+import { PLAIN_COMMAND } from "../../../lib/core/command";
 import { Failure } from "../../failure";
+import { LAUNCHER } from "../../launcher";
 import { changesProject, LOCKING_COMMANDS } from "../../software/write-lock";
 import { YES_OPTION } from "../../terminal/confirm";
 import { print, printError } from "../../terminal/output";
@@ -85,7 +87,7 @@ export function localCommand(): Command {
 
 async function run(words: string[]): Promise<void> {
   // Synthesis advises these before the first `up` can succeed, when there is no local cluster yet.
-  if (words[0] === "mesos-constructs" && LOCKING_COMMANDS.includes(words[1])) {
+  if ([PLAIN_COMMAND, LAUNCHER].includes(words[0]) && LOCKING_COMMANDS.includes(words[1])) {
     throw changesProject(words[1]);
   }
   const workspace = new Workspace();

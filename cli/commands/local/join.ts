@@ -1,6 +1,6 @@
 import { existsSync, realpathSync } from "node:fs";
-import { LOCAL } from "../../../lib/core/command";
 import { Failure } from "../../failure";
+import { LOCAL } from "../../launcher";
 import { print } from "../../terminal/output";
 import { Workspace } from "./workspace";
 

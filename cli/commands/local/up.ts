@@ -2,8 +2,8 @@ import { realpathSync, statSync } from "node:fs";
 import { setTimeout } from "node:timers/promises";
 import { stripVTControlCharacters } from "node:util";
 import { satisfies } from "semver";
-import { LOCAL } from "../../../lib/core/command";
 import { Failure } from "../../failure";
+import { BARE_COMMAND, LOCAL } from "../../launcher";
 import { secretsOf } from "../../secrets/generated";
 import { readStacks } from "../../stacks/stacks";
 import { tryProcess } from "../../subprocess/subprocess";
@@ -67,7 +67,7 @@ export async function up(options: UpOptions): Promise<void> {
   await printOverview(workspace);
   print(`
 Only commands after "local run --" reach this cluster. All others still reach your real one.
-  ${LOCAL} run -- mesos-constructs status
+  ${LOCAL} run -- ${BARE_COMMAND} status
   ${LOCAL} run -- ${cli} deploy
   ${LOCAL} down`);
 }

@@ -9,9 +9,9 @@ import {
   readPluginLock,
   splitPlugin,
 } from "../../../lib/contracts/software/plugin-lock";
-import { cdkCommand } from "../../../lib/core/command";
 import { DOWNLOADS } from "../../../lib/machine/software/vendors";
 import { Failure } from "../../failure";
+import { cdkCommand } from "../../launcher";
 import { changesBetween } from "../../software/changes";
 import { sortedByKey, writeLock } from "../../software/write-lock";
 import { pluginNeedsOf } from "../../stacks/manifests";

@@ -1,5 +1,4 @@
 import { Command, InvalidArgumentError } from "commander";
-import { cdkCommand, COMMAND } from "../../../lib/core/command";
 import { awsOf, checkedLocation } from "../../aws/account";
 import { AwsCli } from "../../aws/aws-cli";
 import { checkLocation, locationOf } from "../../aws/location";
@@ -11,6 +10,7 @@ import { State } from "../../cluster/state";
 import { Terraform } from "../../cluster/terraform";
 import { Failure } from "../../failure";
 import { databaseLosses } from "../../health/losses";
+import { cdkCommand, COMMAND } from "../../launcher";
 import { readStacks, Stack, StackOptions, STACKS_ARGUMENT } from "../../stacks/stacks";
 import { confirm, YES_OPTION } from "../../terminal/confirm";
 import { print } from "../../terminal/output";

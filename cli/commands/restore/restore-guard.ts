@@ -1,4 +1,3 @@
-import { cdkCommand } from "../../../lib/core/command";
 import { ClusterMachine } from "../../cluster/cluster-machine";
 import { namesOf } from "../../cluster/names";
 import { stageRecordsIn } from "../../cluster/stage-records";
@@ -8,6 +7,7 @@ import { CertainLoss, DataLoss, dataLosses, Finding, goneVolumes, isCertain, sub
 import { emptyZooKeepers, membersOf } from "../../health/lost-members";
 import { NoAnswer, required } from "../../health/reading";
 import { isSeenWorking, positionOf } from "../../health/voter-data";
+import { cdkCommand } from "../../launcher";
 import { Operation } from "../../operation/operation";
 import { guardedCall } from "../../rolling/guarded-call";
 import { quorumsOf } from "../../rolling/order";

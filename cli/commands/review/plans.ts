@@ -1,9 +1,9 @@
 import { readFileSync, statSync } from "node:fs";
 import { basename, resolve } from "node:path";
-import { cdkCommand, terraformFor } from "../../../lib/core/command";
 import { PlanJson } from "../../cluster/plan";
 import { MAX_ERROR_LENGTH, Terraform } from "../../cluster/terraform";
 import { Failure } from "../../failure";
+import { cdkCommand, terraformFor } from "../../launcher";
 import { parseJson } from "../../parse-json";
 import { readStacks, StackJson, StackOptions } from "../../stacks/stacks";
 import { printError } from "../../terminal/output";

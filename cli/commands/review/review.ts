@@ -1,7 +1,7 @@
 import { FORMAT, VERSION, VERSION_OUTPUT, VersionRecord } from "../../../lib/contracts/stack/version";
-import { cdkCommand } from "../../../lib/core/command";
 import { failedChecks, PlanJson } from "../../cluster/plan";
 import { Failure } from "../../failure";
+import { cdkCommand } from "../../launcher";
 import { StackJson } from "../../stacks/stacks";
 import { Machines } from "./reading/machines";
 import { unjudgedParts } from "./reading/plan-format";

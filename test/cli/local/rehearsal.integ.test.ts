@@ -5,6 +5,7 @@ import { createServer } from "http";
 import { AddressInfo } from "net";
 import { join } from "path";
 import { digestOf } from "../../../cli/commands/local/images";
+import { LAUNCHER_TEXT } from "../../../cli/launcher";
 import { Ended, Project } from "../../support/projects/project";
 import { output } from "../../support/tools";
 
@@ -124,6 +125,39 @@ test("advice to change the lock file leads on, also without a local cluster", as
   expect((await paste(`cd real && ${RUN} mesos-constructs lock-plugins`)).stderr).toContain(
     "synthesize and run lock-plugins, both without local run",
   );
+});
+
+describe("with ./mesos", () => {
+  const SHORT = "./mesos local run --";
+  const synthesized = () => fs.readFileSync(join(workspace, "project/cdktf.out/stacks/trial/cdk.tf.json"), "utf8");
+  let before: string;
+
+  beforeAll(async () => {
+    useApp(`'${process.execPath}' build/app.js`);
+    fs.rmSync(join(workspace, "synthesis.json"), { force: true });
+    await paste(`${RUN} cdktn synth`);
+    before = synthesized();
+    // After an earlier synthesis, the command would ask the emulator to adapt its machines.
+    fs.rmSync(join(workspace, "synthesis.json"));
+    fs.mkdirSync(join(folder, "node_modules/.bin"), { recursive: true });
+    write("node_modules/.bin/mesos-constructs", `#!/bin/sh\nexec '${process.execPath}' '${project.program}' "$@"`);
+    write("mesos", LAUNCHER_TEXT);
+  });
+  afterAll(() => ["mesos", "node_modules"].forEach((name) => fs.rmSync(join(folder, name), { recursive: true })));
+
+  test("the stack stays the same", async () => {
+    expect(await paste(`${SHORT} cdktn synth`)).toMatchObject({
+      status: 0,
+      stderr: expect.stringMatching(/^\(This was the local/),
+    });
+    expect(synthesized()).toBe(before);
+  });
+
+  test("a command reaches the local cluster, and advises the same form", async () => {
+    expect((await paste(`${SHORT} ./mesos status --output real`)).stderr).toContain("--output must be unset under local run");
+    expect((await paste(`${SHORT} ./mesos status --help`)).stdout).toContain(`\n  ${SHORT} ./mesos status\n`);
+    expect((await paste(`cd real && ../${SHORT} ./mesos mirror`)).stderr).toContain("both without local run");
+  });
 });
 
 describe("a team's project", () => {

@@ -1,5 +1,5 @@
 import { spawnSync, SpawnSyncReturns } from "child_process";
-import { mkdirSync, mkdtempSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from "fs";
+import { chmodSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from "fs";
 import { join } from "path";
 import { gzipSync } from "zlib";
 import libraryPackage from "../../../package.json";
@@ -51,6 +51,40 @@ test("writes a project that depends on a copy of the running library, and sets i
   expect(JSON.parse(read("package.json")).dependencies["mesos-constructs"]).toBe(`file:${ARCHIVE}`);
   expect(output("tar", ["-xOf", join(folder, ARCHIVE), "package/build/index.js"])).toContain(BUNDLE.trim());
   expect(read("npm-calls")).toBe("install --include=dev\ntest -- --ci=false\n");
+});
+
+test.each([[[]], [["--team", "search", "--name", "prod", "--region", "eu-west-1"]]])(
+  "with the options %j, writes and advises ./mesos, which starts only the installed command",
+  (options) => {
+    const { stdout } = run("init", ...options);
+    const start = () => spawnSync(join(folder, "mesos"), ["logs", "a b"], { env: library.environment, encoding: "utf8" });
+
+    expect(stdout).toContain("./mesos l");
+    expect(stdout).not.toContain("npx");
+    expect(start()).toMatchObject({ status: 127, stderr: expect.stringContaining("node_modules/.bin/mesos-constructs") });
+
+    mkdirSync(join(folder, "node_modules/.bin"), { recursive: true });
+    writeFileSync(join(folder, "node_modules/.bin/mesos-constructs"), '#!/bin/sh\nprintf "%s," "$@"; exit 3', { mode: 0o755 });
+    expect(start()).toMatchObject({ status: 3, stdout: "logs,a b," });
+  },
+);
+
+test("advises ./mesos only if the user's folder has the executable file from init", () => {
+  const advice = (cwd: string, env = {}) =>
+    spawnSync(process.execPath, [library.program, "local", "list"], { cwd, env: { ...library.environment, ...env } }).stderr;
+  const expectLong = (text: Buffer) => expect(String(text)).toContain("after npx --no-install mesos-constructs local up");
+  run("init");
+
+  expect(String(advice(folder))).toContain("after ./mesos local up");
+  expect(String(advice(library.folder, { INIT_CWD: folder }))).toContain("after ./mesos local up");
+  expect(run("status", "--help").stdout).toContain("\n  ./mesos status\n");
+  expectLong(advice(folder, { INIT_CWD: library.folder }));
+
+  chmodSync(join(folder, "mesos"), 0o644);
+  expectLong(advice(folder));
+  chmodSync(join(folder, "mesos"), 0o755);
+  writeFileSync(join(folder, "mesos"), "#!/bin/sh\n");
+  expectLong(advice(folder));
 });
 
 test("accepts a folder with a README and the package", () => {

@@ -30,7 +30,7 @@ export function commandsPage(): string {
   const overview = help();
   return blocks(
     "# Commands",
-    "Run them in your project with `npx --no-install mesos-constructs`, or define the alias at the end of this overview.",
+    "In your project, type `./mesos` in place of `mesos-constructs`. The end of this overview says what to type without that file.",
     code("text", overview),
     ...sectionsBelow([], overview),
   );

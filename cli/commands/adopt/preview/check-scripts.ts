@@ -1,9 +1,9 @@
 import { textResolver } from "../../../../lib/contracts/stack/text-locals";
-import { cdkCommand } from "../../../../lib/core/command";
 import { CHECK_MODE } from "../../../../lib/in-place-update/preamble";
 import { DeployedStack } from "../../../cluster/cluster";
 import { ClusterMachine } from "../../../cluster/cluster-machine";
 import { Failure } from "../../../failure";
+import { cdkCommand } from "../../../launcher";
 import { Stack } from "../../../stacks/stacks";
 
 /** The check reads each application from Marathon. */

@@ -1,8 +1,8 @@
-import { cdkCommand } from "../../../../lib/core/command";
 import { adoptedHostsOf, DeployedStack } from "../../../cluster/cluster";
 import { ClusterMachine } from "../../../cluster/cluster-machine";
 import { runScript } from "../../../cluster/remote";
 import { Failure } from "../../../failure";
+import { cdkCommand } from "../../../launcher";
 import { readStacks, Stack, StackOptions } from "../../../stacks/stacks";
 import { mapConcurrently } from "../../../subprocess/subprocess";
 import { shortList } from "../../../terminal/formats";

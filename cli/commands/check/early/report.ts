@@ -1,6 +1,6 @@
 import { EARLY_CHECK_CONTEXT, EARLY_CHECK_VARIABLE } from "../../../../lib/contracts/stack/early-check";
-import { COMMAND } from "../../../../lib/core/command";
 import { groupsOf } from "../../../collections";
+import { COMMAND } from "../../../launcher";
 import { printable } from "../../../terminal/escape";
 import { shortList } from "../../../terminal/formats";
 import { Row } from "../findings";

@@ -1,10 +1,10 @@
 // The secrets and the objects that machines read from the user's account.
 import { KNOWN_AFTER_APPLY } from "../../../../lib/contracts/software/software-list";
-import { COMMAND } from "../../../../lib/core/command";
 import { isInS3 } from "../../../../lib/machine/software/s3-downloads";
 import { AwsCli } from "../../../aws/aws-cli";
 import { chunksOf } from "../../../collections";
 import { Failure } from "../../../failure";
+import { COMMAND } from "../../../launcher";
 import { ParameterStore } from "../../../secrets/parameter-store";
 import { Bucket } from "../../../software/mirror-bucket";
 import { manifestsOf, mirroredObjectsOf } from "../../../stacks/manifests";
