@@ -93,6 +93,9 @@ function problemsOf(page: string, words: readonly string[]): string[] {
   if (line.startsWith("npm run ")) {
     return scriptProblems(page, words.slice(2));
   }
+  if (words[0] === "./mesos" && words.length > 1) {
+    return commandProblems(page, words.slice(1));
+  }
   if (/^(npx (-\S+ )*)?mesos-constructs /.test(line)) {
     return commandProblems(page, words.slice(words.indexOf("mesos-constructs") + 1));
   }
@@ -125,7 +128,7 @@ test.each(PAGES)("the commands of %s are valid", (page) => {
 
 test("the check finds the commands of a guide", () => {
   expect(commandsOf("docs/getting-started.md").map((words) => words.join(" "))).toEqual(
-    expect.arrayContaining(["npm run deploy", "npx --no-install mesos-constructs shell my-cluster-master-1"]),
+    expect.arrayContaining(["npm run deploy", "./mesos shell my-cluster-master-1"]),
   );
 });
 
@@ -134,7 +137,7 @@ test.each([
   ["npm run deploy --auto-approve", "must follow --"],
   ["npm run deploy -- prod", "no stack prod"],
   ["npx cdktn synth", "only one of"],
-  ["npx --no-install mesos-constructs status --wiat", "unknown option"],
+  ["./mesos status --wiat", "unknown option"],
   ["npx --no-install mesos-constructs logs", "missing required argument"],
   ["mesos-constructs status prod", "no stack prod"],
   ["shell nodes-1", "no machine nodes-1"],

@@ -37,8 +37,14 @@ function mainWith(snippet: Snippet): string {
     return `${main}import { SynthesizedCluster } from "mesos-constructs";\n${code}`;
   }
   return /^const cluster = /m.test(code)
-    ? main.replace(CLUSTER, () => code)
+    ? main.replace(CLUSTER, (cluster) => withOptionsOf(cluster, code))
     : main.replace("app.synth();", (last) => code + last);
+}
+
+/** In a sample, `// ...` stands for the options that the reader's cluster already has. */
+function withOptionsOf(cluster: string, sample: string): string {
+  const options = cluster.slice(cluster.indexOf("{"), cluster.lastIndexOf("}") + 1);
+  return sample.replace(/(?<=^const cluster = new MesosCluster\(.*\n) +\/\/ \.\.\.$/m, () => `...${options},`);
 }
 
 /** Moves the imports to the top, and keeps each name once. */
