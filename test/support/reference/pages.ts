@@ -37,13 +37,10 @@ export function referencePages(): Record<string, string> {
 
 function indexPage(layout: Layout): string {
   const row = (type: ApiType) => [layout.linkTo(type), type.docs?.summary?.split(/(?<=\.) /)[0] ?? ""];
-  const subjects = SUBJECTS.map(({ name, title }) => [
-    `[${title}](${name}.md)`,
-    layout
-      .typesOn(name)
-      .map((type) => layout.linkTo(type))
-      .join(", "),
-  ]);
+  const subjects = SUBJECTS.map(({ name, title }) => {
+    const types = layout.typesOn(name).map((type) => layout.linkTo(type));
+    return `- [${title}](${name}.md): ${types.join(", ")}`;
+  });
   return blocks(
     "# Reference",
     "The page of a construct also describes the types that only this construct uses. [Commands](commands.md) has the help of `mesos-constructs`, and [vendors](vendors.md) the addresses that machines install from.",
@@ -51,7 +48,7 @@ function indexPage(layout: Layout): string {
       section(task, table(["construct", "what it is"], types.map(row))),
     ),
     section("Flags and options", table(["type", "what it is"], layout.heads.filter((type) => !isConstruct(type)).map(row))),
-    section("Shared types", table(["subject", "types"], subjects)),
+    section("Shared types", subjects.join("\n")),
   );
 }
 
