@@ -40,6 +40,14 @@ describe("links", () => {
 });
 
 describe("pages", () => {
+  test("the guides have at most 50,000 words", () => {
+    expect(found(/\S*\w\S*/g, [...GUIDES, INDEX]).length).toBeLessThanOrEqual(50_000);
+  });
+
+  test("no row of a table is longer than 400 characters", () => {
+    expect(PAGES.filter((page) => /^\|.{400}/m.test(read(page)))).toEqual([]);
+  });
+
   test("no guide refers to a commit", () => {
     expect(GUIDES.filter((guide) => /\bcommit `?[0-9a-f]{7}/i.test(read(guide)))).toEqual([]);
   });
@@ -59,6 +67,12 @@ describe("the README", () => {
     }
   });
 
+  test("installs the current version, as the first guide does", () => {
+    const archive = `mesos-constructs-${JSON.parse(read("package.json")).version}.tgz`;
+    const pages = ["README.md", "docs/getting-started.md"];
+    expect(found(/mesos-constructs-\S+\.tgz/g, pages)).toEqual(pages.map((page) => `${page}: ${archive}`));
+  });
+
   test.each([
     ["reading an application's logs", "docs/applications.md#read-the-logs"],
     ["rolling back", "docs/applications.md#roll-back"],
@@ -74,12 +88,12 @@ describe("the README", () => {
 });
 
 describe("wording", () => {
-  test("no guide, message, or help tells users to run cdktf", () => {
+  test("only the README names a command of cdktf, which most projects do not have", () => {
     const files = [
       ...new Set([...PAGES, ...["lib", "cli", "programs", "examples", "scripts"].flatMap((folder) => filesIn(folder))]),
     ];
     const commands = /\b(npx cdktf\b|cdktf (deploy|destroy|diff|plan|apply|synth|output|watch|init|get)\b)/g;
-    expect(found(commands, files)).toEqual([]);
+    expect(found(commands, files)).toEqual(["README.md: cdktf deploy"]);
   });
 
   test("only one guide says what was never tried", () => {

@@ -76,7 +76,7 @@ describe("the README", () => {
 test("getting started names the application that init writes", () => {
   const [, application] = /addApplication\("(\w+)"/.exec(INIT_FILES["main.ts"]) ?? [];
 
-  expect(read("docs/getting-started.md")).toContain(`mesos-constructs logs /${application.toLowerCase()} `);
+  expect(read("docs/getting-started.md")).toContain(`./mesos logs /${application.toLowerCase()} `);
 });
 
 test("the architecture describes every folder of the library", () => {
