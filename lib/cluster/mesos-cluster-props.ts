@@ -104,7 +104,7 @@ export interface MesosClusterProps {
   /**
    * Options of the masters.
    *
-   * @default - a closed cluster, whose `agentDefaults` are `m6i.large`, `zoneAware`, and the distribution's Docker
+   * @default - a hardened cluster, whose `agentDefaults` are `m6i.large`, `zoneAware`, and the distribution's Docker
    */
   readonly masters?: MesosMastersOptions;
 

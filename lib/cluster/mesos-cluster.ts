@@ -28,7 +28,7 @@ import { nameIn } from "./names";
 import { warnAboutSingleAgent } from "./single-agent";
 
 /**
- * A cluster for production: a network in three zones, ZooKeeper, masters, agents with Docker, Marathon, and Traefik. It is closed, and has
+ * A cluster for production: a network in three zones, ZooKeeper, masters, agents with Docker, Marathon, and Traefik. It is hardened, and has
  * rolling updates through Systems Manager, backups, and alarms.
  *
  * It only composes the other constructs. It takes the options of each part, and exposes each part. Pools and applications that you create

@@ -13,6 +13,8 @@ export interface ClusterNetworkProps {
   /**
    * Further IPv4 blocks of the VPC, from /16 to /28, for your own subnets. Literals. The network creates no subnets in them.
    *
+   * Make your subnets depend on the association of their block, which is the network's child with an ID such as `Block-100-64-0-0-16`.
+   *
    * @default - only `cidrBlock`
    */
   readonly secondaryCidrBlocks?: string[];
@@ -31,11 +33,13 @@ export interface ClusterNetworkProps {
 
   /**
    * A domain that all clusters in the same subnets agree on, such as `example.internal`. A literal, which needs no DNS zone. Set it in each
-   * of their networks if more than one closed cluster has an autoscaling pool.
+   * of their networks if more than one hardened cluster has an autoscaling pool.
    *
    * Mesos compares the certificates of such pools with the wildcard PTR records of the subnets. With this property, all clusters use the name
    * `agent.auto-scaling.<sharedPtrDomain>`, and each has its own weighted copy of the records. If one of the clusters is already deployed, use
    * its `domainName`, so that it keeps its certificates and machines. A plan fails if the subnets have records with a different name.
+   *
+   * `ClusterNetworkAttributes.sharedPtrDomain` says how to change it, and has its limits.
    *
    * @default - the records use `domainName`, and no other network can have them in these subnets
    */
@@ -137,7 +141,10 @@ export interface ClusterNetworkAttributes {
   /** Domain of the machines' host names, and of the zone `zoneId`. A literal, as in `ClusterNetworkProps`. */
   readonly domainName: string;
 
-  /** Private subnets for the machines, one in each zone. Machines must reach package repositories, through a NAT gateway or on a mirror. */
+  /**
+   * Private subnets for the machines, one in each zone. They need a NAT gateway or a `proxy`, to reach the package repositories and the APIs
+   * of AWS. A `SoftwareMirror` is not enough, because it lacks the distribution's packages.
+   */
   readonly subnets: ClusterSubnetAttributes[];
 
   /**
@@ -173,11 +180,21 @@ export interface ClusterNetworkAttributes {
 
   /**
    * A domain that all clusters in the same subnets agree on, such as `example.internal`. A literal, which needs no DNS zone. Set it in each
-   * of their networks if more than one closed cluster has an autoscaling pool.
+   * of their networks if more than one hardened cluster has an autoscaling pool.
    *
    * Mesos compares the certificates of such pools with the wildcard PTR records of the subnets. With this property, all clusters use the name
    * `agent.auto-scaling.<sharedPtrDomain>`, and each has its own weighted copy of the records. If one of the clusters is already deployed, use
    * its `domainName`, so that it keeps its certificates and machines. A plan fails if the subnets have records with a different name.
+   *
+   * The common name grants no access, because each cluster trusts only its own CA. Clusters whose subnets have no /24 in common do not need
+   * the property. Route 53 allows 100 weighted records of one name, and so 100 clusters.
+   *
+   * To change the value, remove the autoscaling pools from all clusters, and run `create-secrets` before you add them again. Do not remove a
+   * value that differs from `domainName`: the plan only warns with an `IMPACT` line, and the agents' certificates lack the new name.
+   *
+   * Synthesis finds a missing or mismatched value only within one CDK app, and only if both networks have the same `vpcId` or `reverseZoneId`.
+   * Otherwise, the second cluster's deployment fails, and the first cluster's records stay. If you plan two new clusters with different values
+   * before you apply either, TLS to their agents fails at random, and their next plans report the conflict.
    *
    * @default - the records use `domainName`, and no other network can have them in these subnets
    */

@@ -97,6 +97,20 @@ export interface IClusterNetwork extends IConstruct {
  * The reverse zone is the smallest zone at an octet boundary that covers the VPC: `20.10.in-addr.arpa` for 10.20.0.0/16 and for any smaller
  * block down to /23, and `3.20.10.in-addr.arpa` for 10.20.3.0/24. It can cover more addresses than the VPC, such as those of a peered VPC. To
  * resolve these, add their PTR records to this zone.
+ *
+ * In a VPC from /17 to /23, Amazon's resolver rules would hide the PTR records, so Terraform turns these rules off. Other machines in the VPC
+ * then lose their default reverse names.
+ *
+ * A zone keeps its other VPCs while any stack of the app has a `Route53ZoneAssociation` or a `Route53VpcAssociationAuthorization` for it. For
+ * such zones:
+ *
+ * - If the network gets a different VPC, the plan fails, and prints how to confirm the change. The zones then keep their IDs and records, and
+ *   have only the new VPC, so deploy the associations again. If the same apply creates that VPC, the refusal comes during the apply.
+ * - If you remove a zone's last association, the zone loses all other VPCs. Terraform removes the association twice, so deploy again if AWS
+ *   answers `VPCAssociationNotFound`.
+ * - Do not combine associations with an override of the zone's `vpc`, because Terraform enforces that list.
+ * - An imported VPC can have several reverse zones. Associate each child of the network whose ID begins with `ReverseZone`.
+ *
  * @example
  * new ClusterNetwork(stack, "Network", { cidrBlock: "10.20.0.0/16", availabilityZones: ["eu-west-1a"], domainName: "example.internal" });
  */
@@ -106,6 +120,13 @@ export class ClusterNetwork extends Construct implements IClusterNetwork {
    *
    * A VPC can have only one zone of each name. For several clusters in one VPC, use different domains, keep the reverse zone in a stack without
    * a cluster, and pass its ID to each network.
+   *
+   * Synthesis finds duplicate zones only within one CDK app. For subnets in `secondaryCidrBlocks`, create that block's zone in the shared
+   * stack too, and set each subnet's `reverseZoneId`.
+   *
+   * A VPC from /17 to /23 gets a reverse zone for each /24 of its subnets, and AWS bills each zone. To share such a VPC, turn off Amazon's
+   * rules with a `Route53ResolverConfig` in the shared stack, and move a deployed cluster's zones there. A subnet of at most one /24 can name
+   * its zone in its own `reverseZoneId`. With larger subnets, the PTR records must move to the common zone, which interrupts reverse lookups.
    */
   public static fromAttributes(scope: Construct, id: string, attributes: ClusterNetworkAttributes): IClusterNetwork {
     return new ImportedNetwork(scope, id, attributes);

@@ -18,12 +18,18 @@ export interface MachineOptions extends CommonMachineOptions {
   /**
    * Operating system of the machines. To change it for deployed fixed machines, run `mesos-constructs replace` before you deploy.
    *
+   * Plans read an instance's system from its tag `mesos-constructs:system`. If you upgrade the distribution on a running instance, set that
+   * tag to a value such as `Ubuntu 24.04`. Each machine compares a new value with `/etc/os-release` and `uname -m` before it stops a service.
+   * If `image` stays the same, that comparison can come after its agent's drain.
+   *
    * @default OperatingSystem.UBUNTU_24_04
    */
   readonly operatingSystem?: OperatingSystem;
 
   /**
    * Image of the machines, which must contain `operatingSystem`. Existing instances keep their image until you replace them.
+   *
+   * Synthesis cannot see whether the image of `MachineImage.ami()` has the Systems Manager agent.
    *
    * @default - the vendor's latest image for the processor of `instanceType`, or for x86_64 if the type is a reference; required
    * for CentOS 7 and RHEL 7
@@ -35,6 +41,9 @@ export interface MachineOptions extends CommonMachineOptions {
    * types run with unlimited CPU credits, because a throttled voter would disrupt its quorum. AWS charges for usage above the credits.
    *
    * To switch deployed fixed machines between x86 and Arm, run `mesos-constructs replace` before you deploy. Plans refuse the other order.
+   *
+   * Plans also refuse a `heapSize` or `nvidiaGpus` that needs the new type. They do not check applications, so replace the agents before you
+   * deploy an application that needs the resources of a larger type.
    *
    * @default "t3.medium"
    */
@@ -48,7 +57,7 @@ export interface MachineOptions extends CommonMachineOptions {
   readonly rootVolumeSize?: Size;
 
   /**
-   * ARN of the KMS key for the root disk, the data volumes, and the secrets of a closed cluster whose masters run on these machines.
+   * ARN of the KMS key for the root disk, the data volumes, and the secrets of a hardened cluster whose masters run on these machines.
    *
    * @default - the key of `MachineDefaults`, or the default keys of the account
    */
@@ -81,6 +90,9 @@ export interface MachineOptions extends CommonMachineOptions {
    * Name of your instance profile for the machines. For access with Systems Manager, its role needs `AmazonSSMManagedInstanceCore`. If the
    * machines need secrets, every synthesis lists the permissions that the role needs.
    *
+   * Machines with more than 16 KB of user data also need `s3:GetObject` on the objects `files*` of the buckets `mesos-files-*`. If the
+   * configuration of deployed fixed machines outgrows that size, the plan stops until you confirm the permission.
+   *
    * @default - a new role that allows only Systems Manager and the secrets of the components on the machines; `NodeRole` adds to it
    */
   readonly instanceProfileName?: string;
@@ -110,12 +122,18 @@ export interface MachineOptions extends CommonMachineOptions {
    * How Terraform connects to running machines: SSH or AWS Systems Manager. `terraform apply` then updates running machines one at a time, and
    * can configure weights, quotas, and applications of the cluster.
    *
+   * To show the progress of a long step, the library sends a short command to Systems Manager about every 20 seconds. These commands appear in
+   * CloudTrail and in the history of Run Command.
+   *
    * @default - none; changes stay pending until you replace the instance, and every plan lists them
    */
   readonly access?: MachineAccess;
 
   /**
    * IDs of additional security groups for the machines' interfaces.
+   *
+   * By default, AWS allows five groups for each interface (quota `L-2AFB9258`), and synthesis warns about a sixth. Each component on the
+   * machines adds one, and so does `sshCidrs`. Several components can share one `securityGroupId`.
    *
    * @default - only the groups that the library creates for the components on the machines
    */
@@ -133,12 +151,21 @@ export interface MachineOptions extends CommonMachineOptions {
    * behind a bridge, such as Docker's, can also read the credentials of the machine's role. Containers and tasks in the machine's network
    * can with any limit. To block tasks, set `taskMetadata` on their pool.
    *
+   * Fixed machines get a new limit while they run. A deployed autoscaling pool gets a new default with the next change of its machines' files.
+   * To replace its machines now, set the limit explicitly.
+   *
    * @default - 1, or 2 for agents that have Docker or CNI networks and set `TaskMetadata.ALLOWED`
    */
   readonly httpPutResponseHopLimit?: number;
 
   /**
    * Tags for all resources of the machines, in addition to `Name`.
+   *
+   * Terraform evaluates references such as `${var.team}`, and keeps other text such as `${HOME}`. To keep a reference as text, write
+   * `$${var.team}`.
+   *
+   * The machines' IAM role gets the tags too, and allows fewer characters than EC2. A snapshot policy omits each tag whose key has characters
+   * other than ASCII letters, digits, and `_.,:;/=+-<`.
    *
    * @default - the provider's default tags
    */

@@ -79,6 +79,9 @@ const SIZE = literal(integer({ min: 1, example: 3 }));
  * Each machine keeps its IP address, data volumes, and DNS records when you replace its instance. An apply never replaces instances because of a
  * changed configuration, image, instance type, or key, so it cannot restart all members at once. Until you replace an instance, every plan lists
  * it as pending. With `access`, rolling updates apply a changed configuration to running machines.
+ *
+ * With AWS provider 6, the plan for a new interface names `availability_zone` as the reason for the new instance, but the zone stays.
+ *
  * @example
  * new NodeGroup(stack, "Nodes", { network });
  */

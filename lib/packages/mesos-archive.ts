@@ -16,6 +16,10 @@ export interface MesosArchiveProps {
   /**
    * URL of a compressed tar archive, built for the machines' operating system and processor. Its only top-level directory has the content of
    * `prefix`, such as `sbin` and `lib`.
+   *
+   * Bundled libraries must be directly in `lib`. Like every archive of this library, it can be a zip file, or a tar file with gzip, xz, bzip2,
+   * or zstd. The extension in the URL selects the unpacker. On AWS, every `url` with a `sha256` also accepts `s3://bucket/key`. Write `s3://`
+   * literally, even if the rest is a reference.
    */
   readonly url: string;
 
@@ -49,6 +53,8 @@ export interface MesosArchiveProps {
 
   /**
    * Whether the build has Java bindings (no `--disable-java`). Marathon, Metronome, and old Jenkins plugins then need no `nativeJavaLibrary`.
+   *
+   * With a recent compiler, the sources of the bindings can need patches.
    *
    * @default false
    */

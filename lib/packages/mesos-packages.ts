@@ -17,6 +17,8 @@ export interface ClusterdPackagesProps {
    *
    * If the repository lacks it, the boot or update stops.
    *
+   * Machines that fall back to a newer default log `because the repositories lack 1.11.0-0.9.0*`.
+   *
    * @default - 1.11.0-0.9.0. If the repository lacks it, machines install the newest 1.x, log that, and keep it
    */
   readonly version?: string;
@@ -70,6 +72,14 @@ export class MesosPackages {
    *
    * The library adds units and a start script. Services and configuration files have the same names as with Mesosphere's packages, or with
    * `clusterdRelease` as with clusterd's. Before a machine starts services, it checks the build's architecture, libraries, version, and options.
+   *
+   * A changed archive is a rolling update, and tasks keep running. A machine that rejects the archive keeps its daemons running, but already
+   * has the new configuration files, so correct or revert the change soon.
+   *
+   * Before you change `prefix` or return to packages, drain the agents, because running executors need the old `libexec/mesos` for TCP health
+   * checks. Before you switch between Mesosphere's packages and a build, run `systemctl disable` for the Mesos services, because old systemd
+   * does not replace their links. To switch between Apache Mesos and clusterd, create a new agent pool, because the service has a different
+   * name.
    */
   public static archive(props: MesosArchiveProps): MesosPackages {
     const archive = resolveMesosArchive(props);

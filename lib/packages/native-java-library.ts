@@ -54,6 +54,8 @@ export const FILE_IN_ARCHIVE = literal(
  *
  * Mesosphere's packages contain the bindings. clusterd's packages have been built without them since 2023. With those, Marathon and Metronome
  * default to the library in the DC/OS installer.
+ *
+ * The library assumes that imported masters run clusterd.
  */
 export class NativeJavaLibrary {
   /**

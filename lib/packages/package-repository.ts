@@ -40,7 +40,19 @@ export interface YumRepositoryProps {
   readonly key: RepositoryKey;
 }
 
-/** A package repository: the vendor's, or your mirror. */
+/**
+ * A package repository: the vendor's, or your mirror.
+ *
+ * To make an apt repository, run `apt-get download aventer-mesos` on a master while the vendor still has it. Run these commands in that
+ * folder, on a computer outside the cluster, and serve the folder over HTTPS:
+ *
+ * ```sh
+ * apt-ftparchive packages . > Packages
+ * apt-ftparchive release . > Release
+ * gpg --clearsign --output InRelease Release
+ * gpg --armor --export > mirror.asc
+ * ```
+ */
 export class PackageRepository {
   /** A repository of .deb packages, for Debian and Ubuntu. */
   public static apt(props: AptRepositoryProps): PackageRepository {

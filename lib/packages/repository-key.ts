@@ -27,6 +27,9 @@ export interface RepositoryKeyOptions {
    *
    * Machines trust only these keys and their subkeys. On a mismatch, the boot or update stops before it starts any service.
    *
+   * On Ubuntu before 22.04, CentOS, and RHEL, list every key in the key file. rpm keeps trusting earlier keys until you run `rpm -e
+   * gpg-pubkey-ID`.
+   *
    * @default - machines trust every key that the server sends
    */
   readonly fingerprints?: string[];
@@ -73,6 +76,9 @@ export class RepositoryKey {
 
   /**
    * A key that every machine downloads when it boots.
+   *
+   * Machines download it again whenever their packages change. If that fails, a running machine keeps the old key. A pinned key comes through
+   * the machines' `proxy`, and not through the proxy in `yum.conf`.
    *
    * @param url an https URL of the ASCII-armored public key
    * @param options the fingerprints that the key can have

@@ -57,7 +57,13 @@ const VERSION = literal({
 
 /** The software that collects metrics, Telegraf. The library runs it with its own unit. */
 export class TelegrafPackages {
-  /** The vendor's packages, for every operating system. They are signed, and upgrades of the machine include them. */
+  /**
+   * The vendor's packages, for every operating system. They are signed, and upgrades of the machine include them.
+   *
+   * Machines and mirrors omit the recommended package `influxdata-archive-keyring`, because apt refuses its second entry for the repository.
+   * An update removes it from instances. Existing hosts keep it without upgrades, and a conflicting `influxdata.list` or `influxdata.sources`
+   * gets the suffix `.disabled`. To install the package anyway, name it in a `MachineContent`, and set your own `repository` here.
+   */
   public static repository(props: TelegrafRepositoryProps = {}): TelegrafPackages {
     const { version } = props;
     checkValue("TelegrafPackages", { version }, VERSION);

@@ -70,7 +70,12 @@ export class ZooKeeperPackages {
     return new ZooKeeperPackages(PackageFormat.YUM, props.repository);
   }
 
-  /** Apache's release tarball, for every operating system. Machines unpack it to /opt/zookeeper, and run it with the distribution's Java. */
+  /**
+   * Apache's release tarball, for every operating system. Machines unpack it to /opt/zookeeper, and run it with the distribution's Java.
+   *
+   * Apache publishes no SHA-256, so verify the tarball's signature, and compute the checksum with `sha256sum`. The library does not check
+   * whether two versions of ZooKeeper are compatible.
+   */
   public static archive(props: ZooKeeperArchiveProps): ZooKeeperPackages {
     const { version } = props;
     checkValue("ZooKeeperPackages", { version }, VERSION);

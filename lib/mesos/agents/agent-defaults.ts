@@ -22,7 +22,7 @@ export interface AgentPoolDefaults {
   /**
    * Docker engine of the agents. A pool with `flags: { containerizers: ["mesos"] }` gets none.
    *
-   * Anyone who can deploy a Docker container can become root on its agent. In a closed cluster, synthesis warns about each application and job
+   * Anyone who can deploy a Docker container can become root on its agent. In a hardened cluster, synthesis warns about each application and job
    * whose container has such privileges, instead of about each pool.
    *
    * @default - none

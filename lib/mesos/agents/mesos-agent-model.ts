@@ -37,7 +37,7 @@ export interface AgentContext {
   /** URLs of the masters: `http://...`. Empty for imported masters. */
   readonly masterUrls: readonly string[];
   readonly security: SecurityModel;
-  /** The masters, their ensemble, and schedulers, for the firewall of a closed cluster. */
+  /** The masters, their ensemble, and schedulers, for the firewall of a hardened cluster. */
   readonly servers?: readonly GuardedPort[];
   /** Whether rolling updates use masters that can drain agents. */
   readonly mastersDrain?: boolean;

@@ -26,7 +26,7 @@ const OF_FRAMEWORKS = /^(register_frameworks|get_.*|view_(?!flags).*|.*_(resourc
 /** Actions of agents that start, stop, or control a process. */
 const CONTROLS_PROCESSES = /^(launch|kill|remove|modify|mark)_|^attach_containers_input$/;
 
-/** The ACLs of closed masters. The credentials of agents and of collectors are good for nothing but their own work. */
+/** The ACLs of hardened masters. The credentials of agents and of collectors are good for nothing but their own work. */
 export function closedMasterAcls({ credentials, taskUser }: ClosedCluster, build: MesosBuild, given?: MesosAcls): MesosAcls {
   const { admin, operator, agents, metrics } = credentials;
   const some = (...clients: Array<typeof admin>) => AclEntity.some(...new Set(clients.map(({ principal }) => principal)));
@@ -44,12 +44,12 @@ export function closedMasterAcls({ credentials, taskUser }: ClosedCluster, build
   });
 }
 
-/** The ACLs of closed agents. Their credentials can read, but cannot start anything. */
+/** The ACLs of hardened agents. Their credentials can read, but cannot start anything. */
 export function closedAgentAcls(build: MesosBuild, given?: MesosAcls): MesosAcls {
   return withRules("agent", build, given, ({ name }) => (CONTROLS_PROCESSES.test(name) ? { byDefault: [DENY_OTHERS] } : {}));
 }
 
-/** What agents of a closed cluster have beside their ACLs. */
+/** What agents of a hardened cluster have beside their ACLs. */
 export function closedAgentFeature(build: MesosBuild, given: MesosAcls = {}): AgentFeature {
   const allows = (entry: object) => Object.values(entry).every(({ _type }: AclEntity) => _type !== "NONE");
   const launches = Object.entries(given).filter(([name, entries]) => name.startsWith("launch") && entries?.some(allows));

@@ -87,7 +87,7 @@ export class ClosedCluster {
     return (this.options.openFrameworks ?? []).filter((name) => !this.frameworks.has(name));
   }
 
-  /** Registers a framework, and returns whether it gets the settings of a closed cluster. */
+  /** Registers a framework, and returns whether it gets the settings of a hardened cluster. */
   public addFramework(frameworkName: string): boolean {
     this.frameworks.add(frameworkName);
     return this.clientsAuthenticate && this.options.openFrameworks?.includes(frameworkName) !== true;

@@ -13,7 +13,7 @@ import { ClusterSecrets } from "./cluster-secrets";
 /** The systemd of Ubuntu 22.04. Older systems have neither nftables nor a ZooKeeper with quorum authentication. */
 const SYSTEMD_SINCE = 249;
 
-/** Rejects machines that cannot be part of a closed cluster. */
+/** Rejects machines that cannot be part of a hardened cluster. */
 function checkClosedMachines(scope: Construct, nodes: INodes, { isEnforced }: ClosedCluster): void {
   const { operatingSystem, node } = nodes;
   const { access, aws, networkContext, scaling } = nodes._machines;
@@ -50,7 +50,7 @@ function checkClosedMachines(scope: Construct, nodes: INodes, { isEnforced }: Cl
   }
 }
 
-/** Checks the machines of agents. Those of an open cluster must not have the role of a closed cluster's services either. */
+/** Checks the machines of agents. Those of an open cluster must not have the role of a hardened cluster's services either. */
 export function checkAgentMachines(scope: Construct, nodes: INodes, closed: ClosedCluster | undefined): void {
   claimRole(scope, nodes, "agents");
   if (closed === undefined) {
@@ -69,7 +69,7 @@ export function checkAgentMachines(scope: Construct, nodes: INodes, closed: Clos
   }
 }
 
-/** Machines of an autoscaling pool have no PTR records of their own. In a closed cluster, they need the network's wildcard records. */
+/** Machines of an autoscaling pool have no PTR records of their own. In a hardened cluster, they need the network's wildcard records. */
 export function createWildcardPtrRecords({ _machines: machines }: INodes, closed: ClosedCluster | undefined): void {
   if (closed !== undefined && machines.aws !== undefined && machines.scaling !== undefined) {
     machines.startAfter([sharedPtrRecords(machines.aws.network)]);

@@ -4,7 +4,7 @@ import { sharedSymbol } from "../../core/copies";
 import { TerraformProvider } from "../../core/terraform";
 import { MachineSet } from "../../nodes/machine-set";
 
-/** The place of a closed cluster's secrets in the Parameter Store. */
+/** The place of a hardened cluster's secrets in the Parameter Store. */
 export interface SecretsLocation {
   readonly masters: IConstruct;
   readonly parameters: string;
@@ -20,7 +20,7 @@ interface RoleUsers {
 
 const STATE = sharedSymbol("ClusterSecrets");
 
-/** Where the closed clusters of an app keep their secrets, and which components share the IAM roles that read them. */
+/** Where the hardened clusters of an app keep their secrets, and which components share the IAM roles that read them. */
 export class ClusterSecrets {
   public static of(scope: IConstruct): ClusterSecrets {
     return attach(scope.node.root, STATE, () => new ClusterSecrets());

@@ -18,6 +18,9 @@ export interface ClosedClusterOptions {
    * Prefix of all secrets in the Parameter Store. Use a different prefix for each cluster. Plans refuse to change it.
    *
    * A `MesosCluster` has `/mesos/<name>`, such as `/mesos/prod`. Repeat that prefix if you set its `masters.security`.
+   *
+   * Clusters with the same prefix in one account and region share all secrets. Synthesis warns if both are in one CDK app, and their providers
+   * name the same account or credentials. For different projects, the first deployment stops.
    */
   readonly parameters: string;
 
@@ -30,9 +33,9 @@ export interface ClosedClusterOptions {
   readonly kmsKeyArn?: string;
 
   /**
-   * The current step, while you close a running cluster.
+   * The current step, while you harden a running cluster.
    *
-   * @default - none; the cluster is closed
+   * @default - none; the cluster is hardened
    */
   readonly step?: ClosingStep;
 
@@ -46,7 +49,25 @@ export interface ClosedClusterOptions {
   readonly openFrameworks?: string[];
 }
 
-/** Security settings that belong together, for `security` of the masters. */
+/**
+ * Security settings that belong together, for `security` of the masters.
+ *
+ * Your own `authentication`, `zkAuthentication`, `taskUser`, and `acls` take precedence. A hardened cluster differs from an open one in these
+ * ways:
+ *
+ * - Marathon serves HTTPS on port 8443, and Metronome on port 9942.
+ * - Only `admin` and the library's principal `terraform` can change settings and tear down frameworks.
+ * - Pods and task groups do not run, because their executor can start containers as root. Schedulers cannot run as tasks, and the masters
+ *   refuse `mesos-execute`.
+ * - Tasks without Docker run as the user `tasks`, and cannot use setuid programs or Docker's socket.
+ * - Services on the machines of masters, ZooKeeper, and Traefik cannot use the machines' IAM role, except for Telegraf.
+ * - The CA's key is on no machine.
+ * - If a custom executor sends messages to its scheduler, allow the scheduler's port in `connections`. That also opens the port to tasks.
+ *
+ * Synthesis warns about a container that can run as root in its machine's network (`docker-root-on-host-network`). It also warns about one
+ * with `privileged`, an absolute `hostPath`, or a Docker parameter such as `cap-add` (`firewall-gap-docker`). Without `agentDefaults.docker`,
+ * which a `MesosCluster` sets, each pool with Docker gets that second warning instead.
+ */
 export class ClusterSecurity {
   /**
    * Protects the cluster from its own tasks. It turns on authentication, TLS, ACLs, protected znodes, ZooKeeper quorum authentication, and

@@ -4,10 +4,10 @@ import { WarningDetails } from "../../core/warning-ids";
 import { providerFor } from "../../terraform/aws-provider";
 import { ClusterSecrets, SecretsLocation } from "./cluster-secrets";
 
-/** A closed cluster stores nothing else below its prefix, so `/mesos` and `/mesos/staging` do not collide. */
+/** A hardened cluster stores nothing else below its prefix, so `/mesos` and `/mesos/staging` do not collide. */
 const FOLDERS = ["frameworks", "principals", "tls", "zookeeper"];
 
-/** Warns if a different closed cluster of the app keeps its secrets in the same place. */
+/** Warns if a different hardened cluster of the app keeps its secrets in the same place. */
 export function warnAboutSharedParameters(cluster: SecretsLocation): void {
   const all = ClusterSecrets.of(cluster.masters).locations;
   all.push(cluster);

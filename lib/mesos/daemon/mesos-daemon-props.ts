@@ -70,12 +70,17 @@ export interface MesosDaemonProps extends DaemonProcessProps, AdoptedDaemonProps
    *
    * The flags apply unless you set their properties. Synthesis warns about each flag that it does not use, such as `ip` and `zk`.
    *
+   * Relative paths start at your project's folder. The values get the same checks as properties. The library does not copy the files that a
+   * value names, such as `credentials`.
+   *
    * @default - only properties set flags
    */
   readonly flagFiles?: string[];
 
   /**
    * Directory of log files (`log_dir`, set by LOGS in /etc/default/mesos). Machines delete files after 30 days.
+   *
+   * They keep about 1 GB for each daemon and level. rsyslog gets only warnings and errors, so it cannot forward the other levels.
    *
    * @default "/var/log/mesos"
    */

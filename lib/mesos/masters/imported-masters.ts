@@ -44,7 +44,7 @@ export interface MesosMastersAttributes extends ConnectionsAttributes {
   /**
    * `security` of the masters. Agents of this app follow it. Frameworks need `authentication` with one of the masters' credentials.
    *
-   * @default - the cluster is not closed
+   * @default - the cluster is not hardened
    */
   readonly security?: ClusterSecurity;
 

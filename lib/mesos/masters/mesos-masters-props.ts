@@ -92,6 +92,9 @@ export interface MesosMastersOptions extends MesosDaemonProps {
    * Unprivileged user for tasks, such as `tasks`. The library creates it on all agents, makes it the default of Marathon and Metronome, and adds
    * an ACL that refuses tasks as root. Containers of the Docker engine still run as the user of their image.
    *
+   * In a running cluster, new tasks can fail until the update has reached all machines. Tasks can still become root: without `authentication`,
+   * through their agent's API, and without `acls.runTasks`, as a user with `sudo` such as `ubuntu`.
+   *
    * @default - tasks run as root, and can read all secrets of their agent
    */
   readonly taskUser?: string;
@@ -99,6 +102,8 @@ export interface MesosMastersOptions extends MesosDaemonProps {
   /**
    * Sends the output of applications and jobs in the Docker engine to CloudWatch Logs, with a log group for each. `{}` keeps it for 30 days.
    * Setting it restarts these applications, but no agent. Synthesis warns about tasks without Docker. Terraform never deletes the groups.
+   *
+   * A team's `logs` and `run` need it.
    *
    * @default - the output exists only on its agent, and is lost with it
    */

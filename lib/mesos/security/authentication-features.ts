@@ -16,7 +16,7 @@ const CREDENTIAL = `${DIRECTORY}/credential`;
 const HTTP_CREDENTIALS = `${DIRECTORY}/http-credentials`;
 export const EXECUTOR_KEY = `${DIRECTORY}/executor-key`;
 
-/** JSON with the `principal` and `secret` of `authentication.operator`, on the masters' machines only. `agents` has the credentials for closed agents. */
+/** JSON with the `principal` and `secret` of `authentication.operator`, on the masters' machines only. `agents` has the credentials for hardened agents. */
 export const OPERATOR_FILE = "/etc/mesos-constructs/operator.json";
 
 const HTTP = { authenticateHttpReadonly: true, authenticateHttpReadwrite: true };

@@ -21,7 +21,7 @@ export function dockerNetworkOf(task: DockerTask): string {
 }
 
 /**
- * Warns about a container that the firewall of a closed cluster takes for root of the machine. Mesos passes no user to Docker, and a forced user
+ * Warns about a container that the firewall of a hardened cluster takes for root of the machine. Mesos passes no user to Docker, and a forced user
  * or network would break images that need root or the machine's ports.
  */
 export function dockerRootWarning(

@@ -69,7 +69,7 @@ export class MachineCertificates {
   }
 
   /**
-   * The certificates of a closed cluster. They contain only names, because they are created before the machines have addresses.
+   * The certificates of a hardened cluster. They contain only names, because they are created before the machines have addresses.
    * @internal
    */
   public static _generated(prefix: string, kmsKeyArn?: string): MachineCertificates {

@@ -47,12 +47,14 @@ export interface MesosAuthentication {
    * The library's own credential for a running cluster. It needs one for health checks, and for settings such as `MesosRoleWeight`. The masters
    * accept it like one of `credentials`, and their machines store it in a file that only root can read. The ACLs must allow its actions.
    *
+   * A `MesosFramework` needs it too, besides its own `authentication`.
+   *
    * @default - none; settings of the running cluster are an error if the HTTP endpoints require authentication
    */
   readonly operator?: MesosCredential;
 }
 
-/** The agents' own credentials in a closed cluster. */
+/** The agents' own credentials in a hardened cluster. */
 export interface AgentLogins {
   /** The credential that agents send to the masters, even if these do not require it. */
   readonly credential?: MesosCredential;

@@ -42,7 +42,7 @@ export function resolveSecurity(path: string, given: SecuritySettings, defaultKe
   };
 }
 
-/** How agents and frameworks find the leading master. In a closed cluster, only masters have the password. */
+/** How agents and frameworks find the leading master. In a hardened cluster, only masters have the password. */
 export function clientConnection(zkUrl: string, { closed, zkAuthentication }: SecurityModel): ZkConnection {
   return { zkUrl, zkAuthentication: closed === undefined ? zkAuthentication : undefined };
 }

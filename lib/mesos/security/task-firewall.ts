@@ -19,7 +19,7 @@ interface FirewallSettings {
   /** All flags of the agents, including those of features. */
   readonly flags: MesosAgentFlags;
   readonly servers?: readonly GuardedPort[];
-  /** Existing hosts cannot be part of a closed cluster. */
+  /** Existing hosts cannot be part of a hardened cluster. */
   readonly isOnExistingHosts?: boolean;
 }
 
@@ -31,7 +31,7 @@ const DOCKER_SCOPES: DropIn = {
 };
 
 /**
- * Keeps tasks from the metadata service, and in a closed cluster from ZooKeeper and the masters. Every client can write to ZooKeeper's root
+ * Keeps tasks from the metadata service, and in a hardened cluster from ZooKeeper and the masters. Every client can write to ZooKeeper's root
  * znode and to the masters' replicated log, without authentication.
  */
 export function taskFirewallFeature(

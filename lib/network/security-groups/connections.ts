@@ -21,6 +21,10 @@ export interface IConnectable {
  * other components use the addresses of its machines, and every synthesis lists the connections that your firewalls must allow.
  *
  * The library adds the rules that its own components need when you pass one construct to another. Use these methods to allow more connections.
+ *
+ * In a rule's description, Terraform evaluates references such as `${var.team}`. To keep one as text, write `$${var.team}`. By default, a
+ * security group can have 60 rules in each direction (quota `L-0EA8095F`). A pool needs one for each server and port that its tasks connect
+ * to, and synthesis warns above 60.
  */
 export class Connections implements IConnectable {
   /**

@@ -9,6 +9,9 @@ import { PolicyStatement } from "./policy-statement";
  *
  * By default, the role denies all parameters except the machines' secrets. If your program gets this object, the role denies nothing, so that all
  * your grants apply, including policies that you attach to `roleName` yourself.
+ *
+ * On running machines, the first apply with this object swaps two policies. For a few seconds, the role can then read all parameters, or lacks
+ * the permissions for Systems Manager.
  */
 export class NodeRole {
   /**

@@ -93,6 +93,8 @@ export interface ContentPackage {
   /**
    * Repository to add for this package. Several packages can share one.
    *
+   * Set it for each package from a vendor, even if the machines already have that repository. Otherwise, `check` and `mirror` fail.
+   *
    * @default - the repositories that the machines already have
    */
   readonly repository?: PackageRepository;
@@ -228,6 +230,12 @@ export interface MachineContentProps {
   /**
    * Files with text, local files, and secrets.
    *
+   * Use `downloads` for a file of more than 1 MB. Removing a file from the stack deletes it, even if the image had a file there. Plans show
+   * only the changed parts of a text above 32 KB, and only the checksum of a large binary file.
+   *
+   * Files that do not fit into the user data move to S3, and the first boot writes them after it has installed the packages. Files in
+   * `/etc/apt`, `/etc/yum*`, `/etc/dnf`, `/etc/pki`, and `/etc/ssl` are always written first.
+   *
    * @default - none
    */
   readonly files?: ContentFile[];
@@ -263,6 +271,8 @@ export interface MachineContentProps {
   /**
    * Services and timers. A change of a file, package, or download of this content restarts them.
    *
+   * A service that runs at every boot needs an `[Install]` section. A changed unit or drop-in restarts only its own unit.
+   *
    * @default - none
    */
   readonly units?: ContentUnit[];
@@ -277,12 +287,17 @@ export interface MachineContentProps {
   /**
    * Kernel parameters, such as `{ "vm.swappiness": "1" }`. Machines set them before services start. A removed value stays until the next boot.
    *
+   * A change restarts nothing. A parameter must exist, or the boot stops. If it belongs to a module that is not loaded yet, use a unit that
+   * runs `modprobe`.
+   *
    * @default - none
    */
   readonly sysctls?: Record<string, string>;
 
   /**
    * Data volumes, which machines mount before the units start. For disks that Mesos offers, use `mountDisks` of the agents.
+   *
+   * They can have directories and downloads, but no files or secrets.
    *
    * @default - none
    */

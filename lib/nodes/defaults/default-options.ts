@@ -30,6 +30,9 @@ export interface HttpProxy {
    * More destinations that machines reach directly: domains with their subdomains, IPv4 addresses, and IPv4 networks. Networks match only URLs
    * with an address. Secrets, downloads from S3, and curl before 7.86 ignore networks.
    *
+   * The list must fit into EC2's 16 KB of user data, together with the Terraform references in the machines' settings. That allows about 150
+   * references.
+   *
    * @default - only the machines' domain and network, localhost, and the instance metadata service
    */
   readonly noProxy?: string[];
@@ -47,6 +50,13 @@ export interface CommonMachineOptions {
   /**
    * Proxy for packages, downloads, secrets, Docker, Mesos' fetcher, Java services, and the Systems Manager agent. Tasks do not inherit it.
    *
+   * Telegraf uses it for CloudWatch, and agents for images and ECR. yum, signing keys, and downloads use it only at boots and in updates.
+   * ZooKeeper, masters, Traefik, and health checks never use it. Tasks, shells, and your own units and schedulers can read
+   * `/etc/mesos-constructs/proxy.env`.
+   *
+   * The library's security groups allow connections to the proxy's port. Add that rule to your own groups. A change restarts Docker, which
+   * stops its containers.
+   *
    * @default - the proxy of `MachineDefaults`, or direct connections
    */
   readonly proxy?: HttpProxy;
@@ -54,6 +64,9 @@ export interface CommonMachineOptions {
   /**
    * Certificates of CAs that the system and Java trust, in addition to those of the image. Each item is PEM text with one or more
    * certificates. The list replaces an inherited list.
+   *
+   * Container images do not get them. A change restarts Docker, which stops its containers. A machine that boots from S3 downloads them first,
+   * and verifies them by their checksum, because it may be unable to verify the server yet.
    *
    * @default - the certificates of `MachineDefaults`, or none
    */

@@ -45,7 +45,14 @@ export interface MachineDefaultsProps extends CommonMachineOptions {
   readonly permissionsBoundary?: string;
 
   /**
-   * ARN of the KMS key for root disks, data volumes, and the secrets of a closed cluster. Existing disks and secrets keep their key.
+   * ARN of the KMS key for root disks, data volumes, and the secrets of a hardened cluster. Existing disks and secrets keep their key.
+   *
+   * `create-secrets` runs before the apply, so it needs an existing key with a literal ARN. If the same stack creates the key, give the
+   * secrets a different one in `kmsKeyArn` of `ClusterSecurity.closed()`.
+   *
+   * To change the key of existing secrets, store each secret of `list-secrets` again with its value, with `aws ssm put-parameter --overwrite
+   * --key-id`. The roles of machines and backups get only the current key, so allow them in the policy of your old key before you change this
+   * property.
    *
    * @default - the value of an outer scope, or the default keys of the account
    */
@@ -61,6 +68,9 @@ export interface MachineDefaultsProps extends CommonMachineOptions {
 
   /**
    * Tags for all resources of the machines. They merge with the tags of outer scopes and of components, and the innermost value wins.
+   *
+   * The log groups get them too, but not the network, alarms, event rules, and security group rules. To tag everything, set `defaultTags` of
+   * the AWS provider. Synthesis warns if AWS would refuse one of those.
    *
    * @default - the tags of outer scopes
    */
@@ -91,6 +101,9 @@ const KEY = text(KMS_KEY_ARN, "the ARN of a key, not of an alias", "arn:aws:kms:
  *
  * Options of a component override the defaults, and inner scopes override outer scopes. Existing hosts inherit only `access`, `proxy`,
  * `caCertificates`, and `vendorKeys`.
+ *
+ * These defaults take precedence over the built-in defaults of a `MesosCluster`, but not over its `machineDefaults`.
+ *
  * @example
  * new MachineDefaults(stack, "Defaults", { access: MachineAccess.systemsManager(), tags: { team: "platform" } });
  */

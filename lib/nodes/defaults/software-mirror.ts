@@ -23,6 +23,8 @@ export interface SoftwareMirrorProps {
    * Path of the lock file, absolute or relative to the working directory. `mesos-constructs mirror` writes it there. Stacks with different
    * buckets need different files.
    *
+   * It has each file's origin, version, and SHA-256. If stacks have different files, pass the stack's name to `mirror`.
+   *
    * @default "mesos-constructs.lock.json"
    */
   readonly lockFile?: string;
@@ -57,6 +59,13 @@ export function lockOf(scope: IConstruct): Lock | undefined {
  *
  * Software that the lock file lacks is an error at synthesis. Adding the mirror to a running cluster installs and restarts nothing, but
  * replaces the machines of autoscaling pools.
+ *
+ * The roles can read everything under the prefix, and so can tasks that use these roles. If the bucket is in a different account or uses your
+ * KMS key, the policy of the bucket or the key must allow the roles.
+ *
+ * `check` then tries the bucket instead of the vendors. If an object has changed, delete it, and run `mirror`. If new machines need other
+ * dependencies, run `mirror --update`. Running machines install a newer package only if you set a new `version`.
+ *
  * @example
  * new SoftwareMirror(stack, "Mirror");
  */

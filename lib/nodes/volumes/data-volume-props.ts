@@ -5,6 +5,12 @@ import { Size } from "../../core/size";
  *
  * At the first boot, the machine formats the volume if it is empty. With `access`, an apply grows its file system to a larger size, unless an
  * agent would get a new ID. Otherwise, the file system grows at the next boot. EBS volumes cannot shrink.
+ *
+ * If a volume has data but no ext4 file system, the boot stops. If you change `dataDir` or `workDir`, the update mounts the same volume at the
+ * new path.
+ *
+ * In a fixed pool with more than 20 machines, a plan refuses to replace a volume without its instance. It can miss this if you pass
+ * `-refresh=false`, target only the volume, or override `multi_attach_enabled`. The apply then waits for the attached volume.
  */
 export interface DataVolumeProps {
   /**

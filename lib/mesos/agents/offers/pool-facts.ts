@@ -13,7 +13,7 @@ import { PoolSelector, selectPool } from "./pool-selector";
 export interface PoolFacts {
   readonly containerizers: readonly string[];
   readonly hasSecretResolver: boolean;
-  /** Ports that the firewall of a closed cluster keeps from tasks. Refresh the nodes after you add one. */
+  /** Ports that the firewall of a hardened cluster keeps from tasks. Refresh the nodes after you add one. */
   readonly guardedPorts: GuardedPort[];
   /** Why an apply that replaces the machines of this autoscaling pool cannot wait for applications. */
   readonly whyReplacementsCannotWait?: string;
