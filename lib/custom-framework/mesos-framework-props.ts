@@ -31,6 +31,9 @@ export interface MesosFrameworkProps extends MachineOptions {
   /**
    * Packages from the machines' repositories, such as `nodejs`.
    *
+   * With OpenJDK, `JDK_JAVA_OPTIONS` has `-Djdk.lang.Process.launchMechanism=FORK`, so that the scheduler can still start
+   * processes after an update of Java.
+   *
    * @default - none
    */
   readonly packages?: string[];
@@ -60,6 +63,8 @@ export interface MesosFrameworkProps extends MachineOptions {
   /**
    * Name of the framework (`MESOS_FRAMEWORK_NAME`): up to 22 lowercase letters, digits, `_`, and `-`. It must be unique in the cluster. The
    * scheduler's systemd unit and its unprivileged user are both named `framework-<frameworkName>`.
+   *
+   * With `MachineCertificates.fromParameters()`, that is also the service in the path of its certificate.
    *
    * @default - the construct ID in lowercase
    */
@@ -91,6 +96,8 @@ export interface MesosFrameworkProps extends MachineOptions {
   /**
    * Whether to add ACLs to the masters that allow `role` for this principal and deny it to all others. If it is false, the masters' `acls` decide.
    *
+   * Set it to false if frameworks outside this app use the role too.
+   *
    * @default - true with `authentication` and a role other than `*`
    */
   readonly exclusiveRole?: boolean;
@@ -113,6 +120,8 @@ export interface MesosFrameworkProps extends MachineOptions {
    * Path on `port` that rolling updates and `ready` request with GET, such as `/health`. The statuses 404 and 500 or higher mean unhealthy.
    * Instances on standby must be healthy too.
    *
+   * If the scheduler can become healthy only after all masters are updated, remove this property for one apply.
+   *
    * @default - `port` must accept connections; without `port`, the process must run for 10 seconds
    */
   readonly healthCheckPath?: string;
@@ -127,6 +136,8 @@ export interface MesosFrameworkProps extends MachineOptions {
   /**
    * Port on which masters and agents call a scheduler that uses libmesos (`LIBPROCESS_PORT`). Install libmesos with `program` or `packages`,
    * unless the machines run Mesos. In a closed cluster, the firewall of the agents in this stack keeps tasks from this port.
+   *
+   * If the scheduler's address changes, all these agents therefore get an update.
    *
    * @default - none, because schedulers of the HTTP API accept no connections from the cluster
    */
@@ -157,6 +168,8 @@ export interface MesosFrameworkProps extends MachineOptions {
 
   /**
    * Whether to run an instance on every machine. Your program must elect a leader, for example below `zkPath`, and only the leader may subscribe.
+   *
+   * Store the framework ID in ZooKeeper, so that the next leader takes over the tasks.
    *
    * @default - false; one instance runs on the first machine
    */

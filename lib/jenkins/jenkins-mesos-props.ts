@@ -29,7 +29,13 @@ export interface JenkinsAdministrator {
   readonly password: Secret;
 }
 
-/** An HTTPS address for Jenkins, through an Application Load Balancer. Set `hostedZoneId`, `certificateArn`, or both. */
+/**
+ * An HTTPS address for Jenkins, through an Application Load Balancer. Set `hostedZoneId`, `certificateArn`, or both.
+ *
+ * Builds get this address as `JENKINS_URL`. They can call it only if `clientCidrs` contains their subnets, or with
+ * `internetFacing` the addresses of the NAT gateways. The load balancer has no port for agents, and does not verify the machine's
+ * certificate.
+ */
 export interface JenkinsHttps {
   /** Name that people open, such as `ci.example.com`. A lowercase literal. */
   readonly domainName: string;
@@ -37,6 +43,8 @@ export interface JenkinsHttps {
   /**
    * ID of the Route 53 zone that contains `domainName`, in the account of the network. It gets an A record for `domainName`, which must not
    * exist yet. A private zone also needs `certificateArn`.
+   *
+   * In a public zone, everyone can look up the private addresses of an internal load balancer.
    *
    * @default - no record; point your own to `loadBalancerDnsName`
    */
@@ -52,6 +60,8 @@ export interface JenkinsHttps {
   /**
    * Whether the load balancer is on the internet, in the public subnets. Otherwise, it has private addresses in the machines' subnets. A change
    * replaces the load balancer.
+   *
+   * The address then does not answer until the apply has also updated the machine.
    *
    * @default false
    */
@@ -117,6 +127,12 @@ export interface JenkinsMesosOptions extends MachineOptions, DaemonProcessProps 
    * `mesos-constructs lock-plugins` writes their versions, dependencies, and checksums to the lock file. Synthesis fails until you run it. It
    * raises a default plugin if a different plugin needs that.
    *
+   * A change restarts Jenkins, and keeps the plugins' settings. If you remove a plugin and replace the machine before an update
+   * has run, uninstall the plugin in Jenkins. For an older Jenkins, list `mesos`, so that `lock-plugins` finds versions that fit.
+   *
+   * `mesos` 2.0 needs Mesos 1.9 or later. Its button "Test Connection" does not work, and its `NoSuchFieldError` for `targets` is
+   * harmless. Older versions, such as `mesos:1.0.0`, keep an agent until `idleTermination`, for which drains wait.
+   *
    * @default - only `plugins`, which need no lock file
    */
   readonly pluginNames?: string[];
@@ -153,6 +169,10 @@ export interface JenkinsMesosOptions extends MachineOptions, DaemonProcessProps 
    * Each start of Jenkins creates missing jobs, and sets the source of their Jenkinsfile again. Their other settings and their builds persist,
    * even if you remove them from this list.
    *
+   * Before you move a name here from `jobs`, rename or delete that job in Jenkins. After a restart of Jenkins, a running Pipeline
+   * waits five minutes for its lost agent, and is then aborted. A Pipeline that asks for a second agent cannot finish while a
+   * drain covers all matching machines.
+   *
    * @default - none
    */
   readonly pipelines?: JenkinsPipeline[];
@@ -164,6 +184,14 @@ export interface JenkinsMesosOptions extends MachineOptions, DaemonProcessProps 
    * Plans, the state, and all processes on the machine can read the files, so refer to secrets as in `${readFile:/etc/jenkins/ldap-password}`.
    * Jenkins replaces these variables, and does not start if one has no value. Two files can extend the same list or mapping, but cannot set the
    * same value.
+   *
+   * Omit the `mesos` cloud, `jenkins.slaveAgentPort`, and `unclassified.location.url`, which the library sets. `environment`
+   * cannot set a name such as `${/team/account}`. Agents that you connect yourself need inbound rules for `httpPort` and
+   * `slaveAgentPort`.
+   *
+   * Synthesis does not see the plugins that you installed in Jenkins, the keys inside a plugin's settings, or a second type in a
+   * setting of an uncommon plugin. With any added plugin, it accepts unknown keys in `unclassified`, `security`, `tool`, and
+   * `appearance`. It checks only the ports of servers, and finds none in scripts or secrets.
    *
    * @default - none
    */
@@ -239,6 +267,8 @@ export interface JenkinsMesosOptions extends MachineOptions, DaemonProcessProps 
    * URL of your own proxy in front of Jenkins, without a path, such as `https://ci.example.com/`. Jenkins uses it for links and for single
    * sign-on. Build agents still connect to the machine. Requires Jenkins 2.332.1 or later.
    *
+   * List the proxy's network in `operatorCidrs`.
+   *
    * @default - the address of `https`, or of the machine
    */
   readonly url?: string;
@@ -246,6 +276,10 @@ export interface JenkinsMesosOptions extends MachineOptions, DaemonProcessProps 
   /**
    * Certificate with which Jenkins serves only HTTPS on `httpPort`, even to its build agents and its load balancer. A `dockerImage` must then
    * contain `curl`. Requires Jenkins 2.440.1 or later, and plugin 2.0.
+   *
+   * Adding or removing it replaces the target group of `https`, whose address does not answer until the machine is updated.
+   * `slaveAgentPort` uses Jenkins' own key instead. For a Jenkins or a plugin that is too old for TLS, create a `JenkinsMesos`
+   * instead of calling `addJenkins()`.
    *
    * @default - plain HTTP on the machine, with a warning in a closed cluster. With `addJenkins()`, `JenkinsTls.fromCluster()`
    */
@@ -267,6 +301,9 @@ export interface JenkinsMesosOptions extends MachineOptions, DaemonProcessProps 
 
   /**
    * Heap size of the JVM, reserved at its start (`-Xms` and `-Xmx`), at least 64 MiB. The heaps of all services on a machine must fit into its memory.
+   *
+   * For more jobs and plugins, raise it together with `instanceType`. The default `t3.medium` is burstable, so use a type such as
+   * `m6i.large` if Jenkins is busy all day.
    *
    * @default Size.gibibytes(1)
    */
@@ -290,6 +327,8 @@ export interface JenkinsMesosOptions extends MachineOptions, DaemonProcessProps 
 
   /**
    * Volume for jobs, builds, plugins, and users (`JENKINS_HOME`).
+   *
+   * It keeps the logs and the artifacts of all builds, so let jobs discard old builds, or enlarge it.
    *
    * @default - 50 GiB of encrypted gp3, with a snapshot before it is destroyed
    */

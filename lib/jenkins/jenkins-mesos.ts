@@ -43,6 +43,8 @@ export interface JenkinsMesosAttributes extends ConnectionsAttributes {
  * Jenkins' home is on a volume that persists when the machine is replaced. Jobs, accounts, and permissions that you set up in Jenkins persist too.
  * Each start sets the cluster, the administrator's password, and the URL again.
  *
+ * After a start, the first build waits for up to two minutes. Each build uses its template's `cpus`, and its `mem` plus 32 MiB.
+ *
  * @see https://plugins.jenkins.io/mesos/
  * @example
  * new JenkinsMesos(stack, "Jenkins", {

@@ -90,6 +90,9 @@ export class MarathonService extends Construct implements IMarathonService {
   /**
    * Imports an existing Marathon. With `access` and `deploymentTarget`, this app can deploy applications to it.
    *
+   * For a service that this library did not create, set `version` instead of `deploymentTarget`, and use SSH. Systems Manager
+   * uses the credentials of `access`, or else those of this stack's AWS provider.
+   *
    * @param scope parent construct
    * @param id ID in `scope`
    * @param attributes hosts and network of the existing Marathon

@@ -13,6 +13,8 @@ export interface MesosTeamOptions {
    * Name of the team: up to 32 lowercase letters, digits, and dashes. The team `shop` owns the applications below `/shop/`, the jobs that
    * start with `shop.`, and the names in Traefik's domain that start with `shop-`.
    *
+   * It must not start with a different team's name and a dash, as `search-api` does with `search`.
+   *
    * @default - the construct ID in lowercase, such as `web-shop` for `WebShop`
    */
   readonly name?: string;

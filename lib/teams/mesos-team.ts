@@ -37,6 +37,18 @@ import { TeamTasks } from "./team-tasks";
  * It creates a Systems Manager document, a parameter, an IAM policy, and with `taskLogs` a log group. Removing it ends the team's access,
  * and leaves its applications and jobs running.
  *
+ * Its log group and its secrets stay too. A team cannot be removed while its policy is a permissions boundary. If you remove it
+ * together with its Marathon, first detach its policy from everything outside of `roles`. A new team restarts Telegraf on the
+ * masters.
+ *
+ * The share must fit into one document, which has room for about 50 task roles, or several hundred host names. If an update of
+ * the platform fails, the team may keep its former share until a deployment succeeds.
+ *
+ * A team's definition can have 32,000 characters after gzip and base64, 1,000 instances, and a limit of memory up to eight times
+ * `mem`, which is raised to at least 32 MiB. Grace periods can last an hour, and `maxLaunchDelay` 248 days. An application's ID
+ * cannot have dots. Regular expressions in constraints can use only `.`, `|`, and two of `.*` and `.+`. Variables are plain text,
+ * so `$PATH` in a value is not expanded.
+ *
  * @example
  * new MesosTeam(stack, "Shop", { clusterName: "prod", marathon: cluster.marathon, traefik: cluster.traefik });
  */
@@ -110,6 +122,9 @@ export class MesosTeam extends Construct {
 
   /**
    * Adds an IAM role that any of the team's applications and jobs can choose with `taskRoleName`. At first, it allows nothing.
+   *
+   * A pool's first role replaces the machines of an autoscaling pool. A one-off command gets the role only if `run` starts it
+   * from the team's stack.
    *
    * @param name name by which the team chooses it: lowercase letters, digits, and dashes
    */

@@ -74,6 +74,14 @@ export interface TraefikDiscoveryAttributes extends ConnectionsAttributes {
  * A private DNS zone resolves all names of a domain to Traefik. Alternatively, install dnsmasq on machines with `resolveOn()`. With
  * `publicHttps`, routes with `internetFacing` are on the internet.
  *
+ * Traefik ignores pods, and the labels of ports. Names in labels are global, so two applications must not define one name
+ * differently. Traefik 2.11 drops a whole application if it cannot read one label. Synthesis checks labels, except for those of
+ * other apps, values that are known after apply, and the options of plugins.
+ *
+ * Traefik reads the tasks through the service `task-filter`, on port 18088 of loopback. If a task refuses a connection, Traefik
+ * tries the next one, up to ten times. A sticky client gets 502 for a moment instead. The filter cannot test tasks without a host
+ * port, or their agents. A healthy task gets requests before it is ready, unless you set `respectReadinessChecks`.
+ *
  * @see https://doc.traefik.io/traefik/v2.11/providers/marathon/
  * @example
  * new TraefikDiscovery(stack, "Traefik", { marathon, binary: { version: "2.11" } });

@@ -38,6 +38,9 @@ export interface TraefikBinary {
   /**
    * SHA-256 checksum of the download, as printed by `sha256sum`. On a mismatch, the boot or update stops before it starts any service.
    *
+   * The release's list detects a damaged download, but not a replaced release. To pin the archive, set this property, or use a
+   * `SoftwareMirror`. The command `check` prints the checksum.
+   *
    * @default - the library knows 1.7.33 and 1.7.29 (amd64, arm64), and 1.7.28, 1.7.18, 1.7.5, and 1.6.5 (amd64). For 2.11, machines read
    * the release's list of checksums. Required for other versions and with `url`
    */
@@ -123,6 +126,9 @@ export interface TraefikPublicHttps {
 
   /**
    * ARN of a certificate in ACM, in the region of the network. It must be valid for the hosts of all internet-facing routes, except `aliases`.
+   *
+   * Set it if the zone already has ACM's validation record for this domain. An apply waits 75 minutes for a new certificate, and
+   * the next apply continues to wait.
    *
    * @default - a new certificate for `domainName` and one label below it, validated with a record in `hostedZoneId`
    */
@@ -248,6 +254,9 @@ export interface TraefikDiscoveryOptions extends MachineOptions, DaemonProcessPr
    * on `ExistingHosts`. Traefik 1.7 and 2 then serve for two more minutes when they stop, until the load balancer and its clients have
    * left. Private routes see the address of the load balancer instead of the client's.
    *
+   * These two minutes do not count toward `healthTimeout`. An idle client must notice that its connection is closed. Traefik 1.7
+   * does not ask busy clients to reconnect, so a request can fail when it exits. Older versions do not wait.
+   *
    * @default false
    */
   readonly loadBalancer?: boolean;
@@ -278,6 +287,9 @@ export interface TraefikDiscoveryOptions extends MachineOptions, DaemonProcessPr
    * Serves the routes with `internetFacing` on the internet, and redirects HTTP to HTTPS. A second Traefik process serves them, which has no
    * dashboard and no private routes. Requires Traefik 2.11, and public subnets in two availability zones. Not supported on `ExistingHosts`.
    *
+   * In an imported VPC, set `publicSubnetIds` of the network. The load balancer accepts TLS 1.2 and 1.3. On public routes,
+   * applications get neither `X-Forwarded-Host` nor `X-Real-Ip`, and no path with the segment `..`.
+   *
    * @default - nothing is reachable from the internet
    */
   readonly publicHttps?: TraefikPublicHttps;
@@ -288,6 +300,12 @@ export interface TraefikDiscoveryOptions extends MachineOptions, DaemonProcessPr
    *
    * These ports are never public, and `clientCidrs` does not open them. An application's `dependencies` open them to its agents. For other
    * clients, use `connections`.
+   *
+   * A server sees Traefik's addresses instead of its clients'. Idle connections stay open. Without `loadBalancer`, a failed
+   * machine stays in DNS, so clients must try the next address.
+   *
+   * Give each router with `tls` in your labels its `entrypoints`. Otherwise, it is on these ports too, and Traefik waits for the
+   * client's first bytes, which stalls protocols such as MySQL's.
    *
    * @default - none
    */
@@ -335,6 +353,10 @@ export interface TraefikDiscoveryOptions extends MachineOptions, DaemonProcessPr
    * Use the flags of your version. Traefik 2 gets them in its file. The process of `publicHttps` gets those for logs, metrics, tracing,
    * plugins, `serversTransport`, and `entryPoints.public.transport`. Traefik 1.7 also accepts 2.11's flag
    * `entryPoints.http.forwardedHeaders.insecure`. With `"false"`, it replaces the forwarding headers of clients.
+   *
+   * Traefik 2.11 ends an upload after 60 seconds, unless you set `entryPoints.public.transport.respondingTimeouts.readTimeout`,
+   * for example to `10m`. For private routes, write `http` or `https` instead of `public`. A connection to a task gets 2 seconds,
+   * unless you set `serversTransport.forwardingTimeouts.dialTimeout`. For 1.7, omit `serversTransport.` there.
    *
    * @default - none
    */

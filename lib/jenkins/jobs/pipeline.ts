@@ -21,6 +21,8 @@ export interface JenkinsPipeline {
   /**
    * Name of the branch to build.
    *
+   * After a change, start one build by hand. Until then, polling watches the old branch.
+   *
    * @default "main"
    */
   readonly branch?: string;

@@ -57,6 +57,8 @@ export interface SecretFileProps {
  * The role that the library creates for machines can read the secrets of their components, and no other parameters. If you set
  * `instanceProfileName`, add the permission yourself. Tasks of an agent can use the role of its machine through the instance metadata, and
  * read the same secrets.
+ *
+ * A machine does not wait for a `SecretsmanagerSecretVersion` or an `SsmParameter` of its stack.
  */
 export class Secret {
   /**

@@ -42,6 +42,9 @@ export interface MarathonApplicationSettings extends ApplicationFields {
    * A machine of Marathon fetches the values during the deployment, so plans and the state contain only the references. Clients of its API can
    * read the values. Outside of the service's stack, its `allowedSecrets` must cover them.
    *
+   * If a secret is missing or unreadable, the application keeps its previous definition. A release waits for a
+   * `SecretsmanagerSecretVersion` or an `SsmParameter` of its stack.
+   *
    * @default - none
    */
   readonly secretEnv?: Record<string, Secret>;
@@ -92,6 +95,14 @@ export interface MarathonApplicationSettings extends ApplicationFields {
    * Addresses at which Traefik serves the application, instead of its default name. They add labels for Traefik 1.7 and 2.11. With an empty
    * list, Traefik ignores the application.
    *
+   * With routes, `labels` must not add routers. They can set a router's `priority` and the `loadbalancer` options, by names such
+   * as `shop_web_1` for the second route of `/shop/web`. Sticky cookies of Traefik 1.7 need the label
+   * `traefik.backend.loadbalancer.stickiness`.
+   *
+   * A release connects to the routes' ports from Marathon's machine. If healthy instances refuse that, it fails within seconds if
+   * Mesos checks the same port, and otherwise at its timeout. It only warns if some agents are existing hosts or imported, and
+   * for an application in its agent's network that has only its default name.
+   *
    * @default - Traefik follows `labels`, or routes the application's name to its first port
    */
   readonly routes?: MarathonRoute[];
@@ -122,12 +133,18 @@ export interface MarathonApplicationSettings extends ApplicationFields {
    *
    * If it is an autoscaling pool that is not `dedicated`, it gets the attribute `agent_pool`, which replaces its machines once.
    *
+   * On a `NodeGroup` or on existing hosts, the resulting constraint lists the members, so a new member starts a release. An
+   * autoscaling pool also replaces its machines when the last workload stops naming it. A persistent volume does not move to a
+   * new pool.
+   *
    * @default - every pool that fits, except for dedicated ones
    */
   readonly pool?: IMesosAgentPool;
 
   /**
    * Rules for the agents that can run instances.
+   *
+   * `hostname` is the agent's full name. A definition with its own constraint on `dedicated_pool` gets none from the library.
    *
    * @default - every agent can
    */
@@ -198,6 +215,10 @@ export interface MarathonContainer {
 export interface MarathonVolume extends VolumeFields {
   /**
    * A volume that Mesos reserves on one agent.
+   *
+   * Marathon refuses to add, change, or remove it in a deployed application. It keeps the volumes of stopped instances if you
+   * lower `instances`, even to 0. It places the largest volume first, so several volumes that barely fit can pass synthesis and
+   * still wait. Synthesis does not check a volume with `profileName`.
    *
    * @default - the volume is of another kind
    */

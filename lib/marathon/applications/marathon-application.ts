@@ -51,6 +51,9 @@ export interface MarathonApplicationProps extends MarathonApplicationOptions, Ma
    * If one has a route with `tcpPort`, the library opens that port to the same pools. It also sets two variables,
    * unless you set them: `SHOP_DB_HOST` and `SHOP_DB_PORT` for the application `/shop/db`.
    *
+   * If the dependency has several TCP routes, all of their ports open, and the variables describe the first. On existing hosts,
+   * clients also need `resolveOn()` of Traefik, or your own DNS record and `host` in the route.
+   *
    * @default - none
    */
   readonly dependencies?: IMarathonApplication[];
@@ -61,6 +64,10 @@ export interface MarathonApplicationProps extends MarathonApplicationOptions, Ma
    *
    * It does not run for a rollback, or for a change of only `instances`. A repeated deployment can run it again. It gets as much time as the
    * release, see `timeout`. The image needs `/bin/sh`, which replaces its entry point.
+   *
+   * Two copies never run at once, because a deployment waits for the command of an interrupted one. Its application, whose ID
+   * ends in `-release0`, can remain until the next release. The command also runs if `drift --repair` restores a value other than
+   * `instances`.
    *
    * @default - none
    */
@@ -94,6 +101,9 @@ export class MarathonApplication extends Construct implements IMarathonApplicati
 
   /**
    * Deploys the application in a file such as `marathon.json`. Old fields are converted, and unknown fields are kept with a warning.
+   *
+   * Forms such as `ports`, `uris`, `ipAddress`, and `docker.portMappings` become the fields that your version reads. Relative IDs
+   * become absolute. Status fields and `residency` are omitted. Placeholders such as `${TAG}` stay as they are.
    *
    * @param scope parent construct
    * @param id construct ID
@@ -200,7 +210,11 @@ export class MarathonApplication extends Construct implements IMarathonApplicati
     return this._deployed;
   }
 
-  /** IAM role of its containers, created on first use. They must run in the Docker engine, in a bridge network. */
+  /**
+   * IAM role of its containers, created on first use. They must run in the Docker engine, in a bridge network.
+   *
+   * A pool's first role adds a service, so an autoscaling pool replaces its machines once.
+   */
   public get taskRole(): TaskRole {
     return (this.role ??= createTaskRole(this.needs));
   }

@@ -41,6 +41,13 @@ export interface MarathonDeploymentOptions {
    *
    * After that wait, the instances must keep running for a minute, or for half of this time if that is shorter.
    *
+   * So a program that exits more often on purpose needs a short timeout. With `resilientApplications` and without this property,
+   * a release that keeps making progress gets at most 20 steps, or six hours. `status` does not know this property, and uses the
+   * default.
+   *
+   * A release fails only for the instances that it starts. If it only scales an application, it usually just warns about other
+   * instances that are down.
+   *
    * @default - 5 minutes. With `resilientApplications`, each new instance gets the `gracePeriod` of its health check, and at least 5 minutes
    */
   readonly timeout?: Duration;
@@ -50,6 +57,10 @@ export interface MarathonDeploymentOptions {
    * The apply waits for that version, and still fails.
    * The next apply tries the release again. If no healthy version ran before, as in a first deployment, the new one stays. It also stays if
    * the rollback of a group would delete persistent volumes without your consent.
+   *
+   * The restored version gets as much time as a release, but the apply waits at most 30 minutes. To keep the old instances, a
+   * rollback briefly starts one more. It replaces all instances if that one finds no room within 30 seconds, or is healthy at
+   * once. Until the next release, kept instances show their old version, and constraints ignore them.
    *
    * @default - true with `resilientApplications`, except for applications with data, or with health checks that Marathon itself runs.
    * Otherwise, Marathon keeps trying, and kills old instances at each election
@@ -91,6 +102,10 @@ export interface MarathonDeploymentOptions {
   /**
    * What happens when the ID leaves the app, or when you destroy the stack. `DESTROY` also deletes persistent volumes, including those of applications
    * that leave a group. A removed construct has its last applied value, so deploy that value first.
+   *
+   * To remove a group, `MESOS_CONSTRUCTS_ACCEPT_LOSS` must name each application and pod with a volume, including those that
+   * others have added. `RETAIN` of a group does not keep an application that leaves its list. With a saved plan, set the variable
+   * for the apply. Without `/bin/sh`, as on Windows, it has no effect.
    *
    * @default - removes it, but deletes persistent volumes only if `MESOS_CONSTRUCTS_ACCEPT_LOSS` names their application; RETAIN on adopted hosts
    */

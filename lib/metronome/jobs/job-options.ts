@@ -142,6 +142,8 @@ export interface MetronomeSchedule {
   /**
    * Time zone of `cron`, by its name in the IANA database, such as `Europe/Berlin`.
    *
+   * Metronome does not know `EST` and `PST`.
+   *
    * @default "UTC"
    */
   readonly timeZone?: string;

@@ -127,6 +127,8 @@ export class MetronomeJob extends Construct implements IMetronomeJob {
   /**
    * Deploys the job in a JSON file, with the schedule in its field `schedules`, or as the JSON editor of DC/OS shows it. Unknown fields are kept with a warning.
    *
+   * Without the field `schedules`, the job keeps the schedule that it has in Metronome. An empty list removes that schedule.
+   *
    * @param scope parent construct
    * @param id construct ID
    * @param file path of the JSON file, absolute or relative to the working directory
@@ -238,7 +240,11 @@ export class MetronomeJob extends Construct implements IMetronomeJob {
     checkTasks(this.needs, api, props);
   }
 
-  /** IAM role of its containers, created on first use. They must run in the Docker engine, in a bridge network. */
+  /**
+   * IAM role of its containers, created on first use. They must run in the Docker engine, in a bridge network.
+   *
+   * A pool's first role adds a service, so an autoscaling pool replaces its machines once.
+   */
   public get taskRole(): TaskRole {
     return (this.role ??= createTaskRole(this.needs));
   }

@@ -16,10 +16,20 @@ import { canShare } from "../../terraform/references";
 import { orderStacks } from "../../terraform/stack-order";
 import { TaskNeeds } from "./task-needs";
 
+/** It names no application, because applications share rules, and each of them can leave. */
+const DEFAULT_DESCRIPTION = "tasks to a server";
+
 /**
  * Outbound connections of an application or a job. The library adds their rules to every agent pool that can run it, including later pools.
  *
  * Security groups belong to machines, so all tasks of these pools can use a connection. To limit that, use a `dedicated` pool.
+ *
+ * Rules reach only the pools that this app defines or imports. Pods and the applications of a `MarathonGroup` have no
+ * `connections`, so open the connection on their pools. If the server's group is in a later stack than a new pool, deploy both
+ * stacks together.
+ *
+ * Terraform replaces a rule if it moves to a different stack, or if you change how you name its group or network, such as from a
+ * literal to a variable. AWS can reject the new rule as a duplicate, which closes the connection until you deploy again.
  */
 export class TaskConnections {
   /** @internal */
@@ -38,9 +48,9 @@ export class TaskConnections {
    * @param other the server: a `SecurityGroup` or a `DataAwsSecurityGroup` of the AWS provider, a component, or `Connections`
    * @param port ports of the server
    * @param description purpose of the connection, as AWS shows it: 1 to 255 unaccented letters, digits, spaces, and
-   * `._-:/()#,@[]+=&;{}!$*`
+   * `._-:/()#,@[]+=&;{}!$*`. The default is "tasks to a server"
    */
-  public allowTo(other: IConnectable | TerraformElement, port: Port, description: string): void {
+  public allowTo(other: IConnectable | TerraformElement, port: Port, description: string = DEFAULT_DESCRIPTION): void {
     const { scope } = this.needs;
     const to = connectionsOf(scope, other);
     this.check(description);
@@ -54,12 +64,16 @@ export class TaskConnections {
   /**
    * Allows connections to a network, with an outbound rule on each pool. By default, tasks can reach ports 80 and 443 everywhere.
    *
+   * If several applications pass a computed network, such as a result of `Fn.element()`, compute it once and share the value.
+   * Otherwise, AWS rejects the second rule as a duplicate. Such rules for one port are numbered in the order of the calls, so
+   * removing the first changes the others. The network must not depend on the pool's `ready`.
+   *
    * @param cidrBlock IPv4 network such as `10.0.0.0/8`, or `10.0.0.7/32` for one address
    * @param port ports in that network
    * @param description purpose of the connection, as AWS shows it: 1 to 255 unaccented letters, digits, spaces, and
-   * `._-:/()#,@[]+=&;{}!$*`
+   * `._-:/()#,@[]+=&;{}!$*`. The default is "tasks to a server"
    */
-  public allowToCidr(cidrBlock: string, port: Port, description: string): void {
+  public allowToCidr(cidrBlock: string, port: Port, description: string = DEFAULT_DESCRIPTION): void {
     const { scope } = this.needs;
     if (!Token.isUnresolved(cidrBlock)) {
       parseCidrBlock(scope.node.path, "cidrBlock", cidrBlock);

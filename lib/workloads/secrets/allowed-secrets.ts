@@ -4,7 +4,12 @@ import { isUnresolved } from "../../machine/unresolved";
 import { checkValue } from "../../settings/check-value";
 import { literal, text } from "../../settings/value-types";
 
-/** The secrets that a framework's machines can read for `secretEnv`, including secrets that you create later. */
+/**
+ * The secrets that a framework's machines can read for `secretEnv`, including secrets that you create later.
+ *
+ * With `instanceProfileName` or existing hosts, synthesis lists the permissions that you must grant. Existing hosts must be EC2
+ * instances to read secrets from AWS. After a change, copy `deploymentTarget` again to each import of the service.
+ */
 export interface AllowedSecrets {
   /**
    * Paths in Parameter Store, such as `/apps`. A path allows all parameters under it, at any depth.

@@ -1,6 +1,11 @@
 import { MarathonApplicationOptions } from "../application-options";
 
-/** An application in a group. */
+/**
+ * An application in a group.
+ *
+ * To connect to a database, list its ID in the application's own `dependencies`. The database must be in the same group, or be
+ * defined earlier.
+ */
 export interface MarathonGroupedApplication extends MarathonApplicationOptions {
   /**
    * IDs of applications and groups that must be healthy before this application starts. They open ports like those of a `MarathonApplication`.
