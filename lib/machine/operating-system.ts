@@ -84,6 +84,13 @@ export class OperatingSystem {
    * Ubuntu 14.04 LTS (trusty) with cgroup v1, for Mesosphere's packages or an archive. The distribution has Java 7 and ZooKeeper 3.4.5.
    *
    * For `ExistingHosts` only. Services are upstart jobs without a sandbox. Components that need systemd are an error.
+   * These are Docker, Jenkins, Traefik, Sysdig, port mapping, timers, hardened clusters, and `TaskMetadata.BLOCKED`.
+   *
+   * First install the release's updates. Hosts need Python 3.4.3, and `apt-transport-https` for HTTPS. Marathon and Telegraf need `archive()`,
+   * and Java 8 needs `JavaRuntime.archive()`. Use ZooKeeper 3.4.
+   *
+   * Jobs are in /etc/init, and their output is in /var/log/upstart. Mesosphere's packages write to syslog. To fetch secrets again, run
+   * `service secrets restart`, and restart the services that read them.
    */
   public static readonly UBUNTU_14_04 = new OperatingSystem({
     ...UBUNTU,

@@ -28,6 +28,10 @@ export interface ClusterMoveProps {
    * Files of the old hosts that the command copies into the Parameter Store. Each key is the name of a parameter, and each value a
    * `Secret.fromFile()`. Give the components `Secret.fromParameter()` with these names. Terraform never sees the values.
    *
+   * A secret must be text, and the same on all hosts that have it. Replace a certificate for one host with a new one from the same CA. If a flag names
+   * a whole file, such as the masters' `credentials`, copy that file, and write it to the same path with the `secret` of a `MachineContent`.
+   * The command overwrites no parameter, and needs `ssm:GetParameters` and `ssm:PutParameter`.
+   *
    * @default - none
    */
   readonly secrets?: Record<string, Secret>;
@@ -46,6 +50,10 @@ export interface ClusterMoveProps {
  *
  * ZooKeeper and the masters keep their quorum and their data, and frameworks keep their IDs. The old agents are drained. The command stops the
  * old daemons, and deletes none of their data.
+ *
+ * Without a move, a plan fails if the voters get different `nodes`, because the new machines would start an empty cluster. All old agents must
+ * be registered. The old `zoo.cfg` must have no secret, and use the ports 2888 and 3888. The new ZooKeeper can have a later version if the old
+ * one is at least 3.4.6.
  * @example
  * new ClusterMove(stack, "Move", {
  *   masters,

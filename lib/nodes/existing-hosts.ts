@@ -45,6 +45,7 @@ export interface ExistingHost {
   /**
    * The name by which the cluster knows the machine: a DNS name, a short name, or its address. Daemons announce it, and other machines
    * connect to it. If it changes, an agent gets a new ID.
+   * Without DNS, set it to the address.
    *
    * @default - `hostname` with `domainName`
    */
@@ -130,6 +131,7 @@ const KNOWN: Readonly<Record<keyof ExistingHostsProps, true>> = {
  * - Data is stored in directories on the machines' own disks.
  * - You manage the firewalls. Every synthesis lists the connections that they must allow.
  * - Secrets in AWS need the role of an EC2 instance. Other machines use `Secret.fromFile()`.
+ * - Load balancers, private DNS zones, and CloudWatch need a network in AWS. Downloads need an HTTP or HTTPS URL, not S3.
  * - If you remove machines or components from the stack, their services keep running.
  * @example
  * new ExistingHosts(stack, "Hosts", {

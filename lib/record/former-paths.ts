@@ -20,6 +20,11 @@ const STATE = sharedSymbol("FormerPaths");
 /**
  * Lets you rename or move deployed constructs. They keep their Terraform addresses, their names in AWS, and their default host
  * names, so the next plan replaces and restarts nothing.
+ *
+ * - A moved construct gets the `MachineDefaults`, aspects, and context of its new parents. If these differ, its machines change.
+ * - Alarms, metrics, refusals, and `MESOS_CONSTRUCTS_ACCEPT_LOSS` keep the former path. Commands and snapshots show the current one.
+ * - An application or a job needs a former path only if its name comes from its construct ID, or if its `id` is a Terraform reference.
+ * - Finish `reconfigure` before you rename its constructs.
  * @example
  * FormerPaths.of(stack).add(`${stack.node.path}/Voters`, `${stack.node.path}/Quorum`);
  * new NodeGroup(stack, "Voters", { network });
@@ -42,6 +47,7 @@ export class FormerPaths {
   /**
    * The ID under which a construct was first deployed. If your own construct derives a name from an ID, use this one, so that
    * `add()` keeps that name too.
+   * Pass the first two arguments of your constructor, not `this`.
    *
    * @param scope the parent of the construct
    * @param id the current ID of the construct, which need not exist yet
@@ -63,6 +69,10 @@ export class FormerPaths {
    *
    * It covers all of the library's constructs at and below `path`. Your own resources beside them keep the addresses that cdktf
    * gives them. If several calls cover a construct, the one with the longest `path` decides.
+   * Constructs that you add there later get their addresses from this call too. If you rename the construct again, change only `path`.
+   *
+   * To wrap `prod/Cluster` in `Platform`, pass `prod/Platform` and `prod`. If you also rename the cluster, add a second call with
+   * `prod/Platform/Mesos` and `prod/Cluster`. For a renamed stack, pass its new and its old ID.
    *
    * @param path the current path, which starts with the ID of the stack, such as `my-cluster/Voters`
    * @param formerPath the first path, such as `my-cluster/Nodes`. For a new construct around deployed ones, pass the path of their former parent

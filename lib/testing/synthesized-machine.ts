@@ -161,6 +161,10 @@ export class SynthesizedMachine {
    * of a pool share one cloud-config. In a fixed pool, `${each.key}` is the host name. The launch template of an autoscaling pool has
    * the same files, but sorted by path.
    *
+   * A file with a reference appears as `${base64encode("...")}`, and a value gets double quotes if its reference would break the YAML. Variables of
+   * shell scripts, such as `${TMPDIR:-/run}`, reach the machine unchanged. A file with a secret is only a template in
+   * /etc/mesos-constructs/secrets.json. A running machine does not read its cloud-config again.
+   *
    * If your own files do not fit into user data, the cloud-config downloads them from S3, and only `files` has their content.
    */
   public get cloudConfig(): string | undefined {

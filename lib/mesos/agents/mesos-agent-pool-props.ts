@@ -50,6 +50,7 @@ export interface MesosAgentPoolOptions extends MachineOptions, MesosDaemonProps,
    *
    * The machines have EC2's host names, and no data volumes: `workDir` is on the root disk, which has 70 GiB by default. A changed configuration
    * replaces them in batches, new ones first. The computer that runs Terraform needs the AWS CLI.
+   * A machine is in service when its agent has registered. Anything that needs a machine's name, such as a maintenance window, does not work.
    *
    * Adding it to a deployed pool destroys that pool's machines. Add a second pool instead, and then remove the first.
    *
@@ -70,6 +71,20 @@ export interface MesosAgentPoolOptions extends MachineOptions, MesosDaemonProps,
    *
    * A reboot keeps the data. After a stop or a replacement, the disks are empty, and the agent registers with a new ID. So the pool cannot have
    * persistent volumes. After a change of this property, the agents register with new IDs too. Not for existing hosts.
+   *
+   * An agent with a new ID loses an operator's drain and its dynamic reservations, which `drain` and `drift --repair` restore. Sandboxes and
+   * images do not move when you change this property.
+   *
+   * Each agent offers the file system's size, minus 5 GiB. Images use the same space, so set a smaller `disk` in `resources` for large images.
+   * Synthesis knows the size only for common families, and assumes the largest if the types of `capacity` differ.
+   *
+   * The disks are at `/var/lib/instance-store`. Logs, the fetcher's cache, and your own directories, such as Docker's `data-root`, stay where
+   * they are. The mounts hide the container images of your machine image, so Docker pulls them again. AWS encrypts the disks with its own
+   * keys, and not with `kmsKeyArn`. On Debian, apt installs a mail server together with `mdadm`.
+   *
+   * If one of several disks is empty at a boot, the machine formats them all, but never an EBS volume. If a disk is missing or has foreign
+   * data, the agent does not start, and `journalctl -u data-volume-instance-store` has the fix. If your image mounts the disks itself, turn
+   * that off.
    *
    * @default false
    */
@@ -95,6 +110,9 @@ export interface MesosAgentPoolOptions extends MachineOptions, MesosDaemonProps,
    * Number of dedicated machines in each batch of a rolling update. A batch starts when the agents of the previous one are active again,
    * and Marathon's applications that lost tasks are healthy. Requires `access`.
    *
+   * A deployment with batches above ten needs `--terraform-parallelism`, as synthesis says. Pass at most 200, because each machine takes several
+   * processes on your computer. Systems Manager limits the rate of requests, so the last of 100 machines starts about 45 seconds after the first.
+   *
    * @default - a round number that results in at most ten batches
    */
   readonly batchSize?: number;
@@ -108,6 +126,7 @@ export interface MesosAgentPoolOptions extends MachineOptions, MesosDaemonProps,
    *
    * Commands get this time only with `flags.httpCommandExecutor`. The pool sets that flag, except with `supportDowngrade`, a `ClosingStep`,
    * `libprocess.sslEnabled`, or an archive without `tls`. Commands that started without the flag have their kill policy, or 3 seconds.
+   * If you set the flag yourself, turning on TLS or authentication later can kill their tasks.
    *
    * Earlier masters start a maintenance. Tasks that are still running afterwards are lost. Masters also drain agents if the effect of a change
    * is unknown: if `authentication.operator` of the masters cannot read /flags of the agents, or if you remove `flags.reconfigurationPolicy`.
@@ -152,6 +171,9 @@ export interface MesosAgentPoolOptions extends MachineOptions, MesosDaemonProps,
   /**
    * Resources that the agents offer, and their roles.
    *
+   * For example, `cpus(batch):8` reserves eight CPUs for the role `batch`. `MesosReservation` makes reservations that can change while tasks
+   * run.
+   *
    * @default - detected: all cores, the memory minus 1 GiB, the disk of `workDir` minus 5 GiB, and the ports 31000 to 32000
    */
   readonly resources?: MesosResources;
@@ -185,6 +207,10 @@ export interface MesosAgentPoolOptions extends MachineOptions, MesosDaemonProps,
    *
    * `BLOCKED` applies to containers behind bridges, and to all users of the machines except root and `telegraf`. It requires `taskUser` of the
    * masters, and Debian 12 or Ubuntu 22.04 or later. Synthesis warns about settings that let tasks bypass the firewall, such as `docker`.
+   *
+   * The firewall also blocks the Mesos fetcher. In a hardened cluster, it blocks the ports of the masters and ZooKeeper even with `ALLOWED`:
+   * on their known IPv4 addresses, and on all addresses for IPv6 or if they are imported. The agent starts only if the rules load. `nft list
+   * table inet mesos_constructs` shows them, and `systemctl restart local-firewall` restores them.
    *
    * @default - `BLOCKED` if the masters enforce `ClusterSecurity.closed()`, otherwise `ALLOWED`
    */

@@ -6,6 +6,12 @@ import { resolveSchedules } from "./schedule-model";
 /**
  * A recurring change of a pool's limits, which Auto Scaling runs as a scheduled action. The limits stay until the next schedule runs, even
  * through deployments.
+ *
+ * Unlike in the AWS CDK, a limit that a schedule omits returns to the pool's own. A deployment gives the pool the limits of the schedule that
+ * was due last, by the clock of the computer that deploys. Avoid the hour that a change of the clocks skips or repeats.
+ *
+ * Limits that you change by hand stay until the next schedule, or until a deployment changes the pool. Plans do not show them. If you remove
+ * all schedules and apply with `-refresh=false`, the last limits can stay until an apply with a refresh.
  */
 export interface AgentSchedule {
   /**
@@ -16,6 +22,7 @@ export interface AgentSchedule {
 
   /**
    * Smallest number of machines from that time on. It must be within the pool's `min` and `max`.
+   * Without it, AWS removes idle machines after about 15 minutes.
    *
    * @default - the pool's `min`
    */
@@ -33,6 +40,8 @@ export interface AgentSchedule {
    * Number of machines at that time. Afterward, the size follows the tasks again. If the pool is larger, AWS terminates machines, even if they
    * have tasks.
    *
+   * It applies only when the schedule runs, and not when you deploy it. `cost` ignores it, and averages the limits over time.
+   *
    * @default - the pool keeps its size, within the new limits
    */
   readonly desiredCapacity?: number;
@@ -44,6 +53,9 @@ export interface AgentScalingOptions {
    * Share of the agents' resources that tasks should have, from 10 to 90 percent. Each agent counts with its scarcest resource: CPUs, memory,
    * disk, or GPUs. The rest is room for new tasks while machines start.
    *
+   * The processor load does not count. Allocation cannot exceed 100%, so with the default, a round of several minutes adds at most 43%.
+   * Growing from 3 to 500 machines takes about 14 rounds. The size stays as it is while the masters have no leader or no quorum.
+   *
    * @default 70
    */
   readonly targetAllocationPercent?: number;
@@ -51,6 +63,9 @@ export interface AgentScalingOptions {
   /**
    * Times at which the pool gets narrower limits or a new size, at most 125. Only a schedule with `minCapacity` or `desiredCapacity` wakes an
    * empty pool.
+   *
+   * `check` requires a quota for the largest size that a schedule sets. During a replacement, old machines stay until their batch begins, even
+   * if a schedule shrinks the pool.
    *
    * @default - `min` and `max` always apply
    */

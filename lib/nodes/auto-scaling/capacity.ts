@@ -18,6 +18,10 @@ export interface SpotCapacityOptions {
   /**
    * Number of machines that are on-demand, which AWS never takes back.
    *
+   * If you change it, AWS replaces running machines until they match, and nothing waits for applications. Plans show the pool's size, base,
+   * and instance types in the resource `on-demand-base`, because the AWS provider cannot create such a group. A manual change of these values
+   * stays until the pool's next change.
+   *
    * @default 0
    */
   readonly onDemandBase?: number;
