@@ -7,17 +7,47 @@ import { TelegrafPackages } from "../packages/telegraf-packages";
 import { TraefikDiscovery } from "../traefik/traefik-discovery";
 import { MetricsDestination } from "./metrics-destination";
 
-/** CloudWatch alarms for a cluster that failed or cannot tolerate another failure, and for its applications and jobs. */
+/**
+ * CloudWatch alarms for a cluster that failed or cannot tolerate another failure, and for its applications and jobs.
+ *
+ * `no-leader` notifies you, and `no-elected-master` is a copy without actions. Keep that copy, because the machines and the
+ * other alarms read the cluster's dimension from it. If the voters are in a different stack than `MesosMetrics`, only
+ * `no-elected-master` exists, and it notifies you.
+ *
+ * Frameworks on existing hosts get no alarms. The applications and jobs of a removed team count as those of the platform. Adding
+ * or removing a team restarts Telegraf on the frameworks' machines.
+ *
+ * `traefik-down` and `traefik-degraded` read the health checks of the internal load balancer, so a Traefik without one has
+ * neither.
+ *
+ * `backup-missing` counts the snapshots of a whole group or pool, and has the name of its first machine. Only `status` finds a
+ * single volume that the policy skips. The alarm fires until the first backup of a new or shorter schedule. `backup-failed`
+ * lasts until two hours after the next backup is due.
+ *
+ * Each group and each fixed pool has one `status-check-failed` for every 10 machines, and one `scheduled-event` for every 80.
+ * CloudWatch bills about one alarm metric for each machine. A second failure among the same ten machines sends no notification.
+ * If `replace` leaves its update steps to a deployment, nothing watches the new instance until then. Existing hosts and the
+ * machines of other CDK apps have no such alarms.
+ *
+ * Only `status` reports the events that AWS announced before `scheduled-event` existed, and those of autoscaling pools. The
+ * `status-check-failed` of such a pool waits 20 minutes, because Auto Scaling replaces the machine.
+ */
 export interface MetricsAlarms {
   /**
    * ARNs of actions to start when an alarm fires (`alarm_actions`), such as SNS topics. Use `[]` if the alarms should notify nobody.
+   *
+   * The alarms for backups and for Traefik's health, `scheduled-event`, and `status-check-failed` exist only with actions. Your
+   * topic needs no permission for EventBridge.
+   *
+   * If an action is known only after apply, the alarms about machines in other stacks have no actions, because the stacks could
+   * then depend on each other. `machines-of-other-stacks` notifies for them, and `status` names the machine.
    *
    * @default - none; CloudWatch only shows the alarms, and synthesis warns
    */
   readonly alarmActions?: string[];
 
   /**
-   * ARNs of actions to start when an alarm ends (`ok_actions`).
+   * ARNs of actions to start when an alarm ends (`ok_actions`). `scheduled-event` and `machines-of-other-stacks` do not start them.
    *
    * @default - none
    */
@@ -41,6 +71,9 @@ export interface MetricsAlarms {
   /**
    * Minimum number of active agents. With fewer agents, an alarm fires.
    *
+   * An autoscaling pool that has grown above its minimum can hide the loss of other agents. If all pools can be empty,
+   * `agents-lost` expects no agent, and `pool-too-small` watches them instead.
+   *
    * @default - the number of agents in all pools of the masters, with the minimum of an autoscaling pool. Required if this app does not
    * define all pools
    */
@@ -49,6 +82,8 @@ export interface MetricsAlarms {
   /**
    * Whether the alarm for full disks includes the agents, and an alarm watches their Docker engines.
    * All pools then get Telegraf, and their roles may write metrics. They must run on AWS.
+   *
+   * `MesosCluster` sets it. Only `status` finds a Docker engine that runs but hangs.
    *
    * @default false
    */
@@ -64,6 +99,7 @@ export interface MetricsAlarms {
 
   /**
    * Traefiks with `publicHttps`. An alarm fires if more than 5% of the requests to one of their load balancers fail with a 5xx status.
+   * That includes the routes of teams, because a load balancer counts all hosts together.
    *
    * @default - every Traefik of the masters that has `publicHttps`, including later ones
    */

@@ -23,7 +23,25 @@ export interface GraphiteDestination extends OutsideHost {
   readonly prefix?: string;
 }
 
-/** Access for Prometheus servers. */
+/**
+ * Access for Prometheus servers.
+ *
+ * The port has no authentication, and a task can read the metrics of its own machine. Only a hardened cluster with `clusterName`
+ * serves HTTPS. Jenkins and your own frameworks report only their disks and their scheduled events. Existing hosts and
+ * autoscaling pools report no events.
+ *
+ * Most of the package's alerts fire after about four minutes, because Telegraf keeps the last value of a stopped daemon for
+ * three intervals. A team's alerts have the label `team`. No alert covers a Docker engine that hangs.
+ *
+ * Terminated instances leave the list of targets, so `MesosMachineDown` does not name them. Only the alerts that compare with
+ * expected numbers fire. So Prometheus misses a terminated Jenkins, and one of several machines of Traefik or of a framework.
+ *
+ * `MesosTraefikErrors` counts Traefik's responses, including private ones, but not the errors of a load balancer. Traefik before
+ * 1.6 has neither that alert nor `MesosTraefikDown`.
+ *
+ * The package's scrape configuration drops Mesos' metrics for each framework, because their names contain its ID. For several
+ * regions or accounts, add an entry to its `ec2_sd_configs` for each.
+ */
 export interface PrometheusDestination {
   /**
    * Name of the cluster in Prometheus, such as `production`. It must be unique among the clusters that one Prometheus can find. The package's
@@ -33,6 +51,12 @@ export interface PrometheusDestination {
    * Traefik and of all frameworks, and collects the usage of disks and the metrics of Traefik. In a closed cluster, it serves HTTPS.
    *
    * Setting the name restarts Telegraf and Traefik. As after any change of their files, autoscaling pools renew their machines.
+   *
+   * The tags, such as `mesos-constructs:cluster`, leave room for two fewer of your `tags` on each machine, and three fewer on a
+   * master.
+   *
+   * If the agents are in a different CDK app than the masters, use the same name in both, and set `expectedAgents` with the
+   * masters. Without the masters' metrics, `MesosNoLeader` keeps firing.
    *
    * @default - none; you list the machines in your own scrape configuration
    */

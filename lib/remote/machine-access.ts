@@ -95,6 +95,8 @@ export interface SshAccessOptions extends MachineAccessOptions {
    * differs. List all keys of a machine, because Terraform asks for ECDSA first, then RSA, and then Ed25519. If a machine has a signed host key,
    * set `hostCertificateAuthority` instead. Pools ignore `hostKeys`, so set `hostCertificateAuthority` for them too.
    *
+   * For an imported service, list all of its machines. If you list only the first one, steps never use the others.
+   *
    * @default - keys signed by `hostCertificateAuthority`; without either, keys are not verified, and synthesis warns about man-in-the-middle attacks
    */
   readonly hostKeys?: Record<string, string>;
@@ -122,13 +124,26 @@ export interface SshAccessOptions extends MachineAccessOptions {
   readonly timeout?: Duration;
 }
 
-/** How Terraform connects to running machines, to update their configuration and to change settings of the cluster. */
+/**
+ * How Terraform connects to running machines, to update their configuration and to change settings of the cluster.
+ *
+ * To deploy applications and settings, to drain agents, and to wait for the agents' `ready`, Terraform needs only one healthy
+ * machine of the masters or of the framework. A machine that does not answer delays each step by 20 seconds with Systems
+ * Manager, and by 10 seconds with SSH.
+ */
 export class MachineAccess {
   /**
    * SSH, through Terraform's own connection.
    *
    * The user's home directory needs a directory `.ssh` that only this user can enter. It contains the scripts while they run, so that tasks on the
    * machine cannot change them. If it is missing or the disk is full, Terraform fails with `Failed to upload script`.
+   *
+   * Finding a healthy machine needs OpenSSH's `ssh`, `/bin/sh`, and a login without a prompt. Otherwise, steps always use the
+   * first machine. That probe ignores `~/.ssh/config` and host keys, but Terraform still verifies the machine that runs the
+   * step.
+   *
+   * The removal of an application or a setting uses the machines and the variables of the previous apply. So apply a changed
+   * variable first.
    *
    * @param options user, keys, and bastion
    * @see https://developer.hashicorp.com/terraform/language/resources/provisioners/connection

@@ -162,6 +162,10 @@ export interface ZooKeeperEnsembleOptions extends DaemonProcessProps, AdoptedDae
    * unknown keys. A key that has a typed property, or that the library sets, is an error. The exceptions are `tcpKeepAlive` and
    * `leaderConnectDelayDuringRetryMs`, which you can override.
    *
+   * The library sets the latter to 1000, because the 100 milliseconds of ZooKeeper 3.6 and later are too short for a busy new
+   * leader. The election can then stall until `initLimit` ends, which ends the leading master's session. Adopted hosts do not
+   * get that default, so set it to `"1000"` for them. If elections still stall, increase it.
+   *
    * @default - none
    */
   readonly extraConfig?: Record<string, string>;

@@ -6,6 +6,10 @@ import { Duration } from "../../core/duration";
  *
  * Services keep running during a snapshot. Snapshots have the tags and the KMS key of their volume. If you remove `backup` or destroy the stack,
  * the snapshots stay until you delete them.
+ *
+ * Snapshots stay in the cluster's account and region. If your key's policy does not defer to IAM, add the backup's role to that
+ * policy. The role that the library creates can delete only its own scheduled snapshots, and cannot tag those of other volumes.
+ * Its permissions boundary must allow snapshots.
  */
 export interface BackupProps {
   /**
