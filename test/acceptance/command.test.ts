@@ -6,7 +6,7 @@ import { cleanUpCommand } from "../../scripts/acceptance-app/options";
 import { ACCOUNT, RUN } from "./fake-context";
 
 const page = (name: string) => readFileSync(join(__dirname, "../../docs", name), "utf8");
-const GUIDE = page("acceptance.md");
+const GUIDE = page("acceptance.md") + page("development/acceptance.md");
 
 function parse(line: string) {
   const command = acceptanceCommand()
