@@ -30,7 +30,7 @@ describe("descriptions", () => {
     .map((line) => line.split("|").slice(1));
   const rowOf = (name: string) => rows.find(([names = ""]) => new RegExp(`\`(\\.\\.\\.-)?${name}\``, "i").test(names));
   const commandsIn = (text = "") =>
-    [...text.matchAll(/`(?:npx --no-install mesos-constructs )?((?:status|logs|run|replace|npm run)\b[^`]*)`/g)].map(
+    [...text.matchAll(/`(?:npx --no-install mesos-constructs |\.\/mesos )?((?:status|logs|run|replace|npm run)\b[^`]*)`/g)].map(
       ([, command]) => command,
     );
 
