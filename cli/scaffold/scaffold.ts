@@ -27,10 +27,7 @@ import { stack } from "./main";
 // Each stack of the app gets its own snapshots.
 // After a change, read the difference, and accept it with: npm test -- --updateSnapshot
 for (const each of stack.node.root.node.findAll().filter(TerraformStack.isStack)) {
-  const cluster = clusterIn(each);
-  if (cluster === undefined) {
-    continue;
-  }
+  const cluster = SynthesizedCluster.fromStack(each);
 
   describe(each.node.id, () => {
     test("the cluster", () => {
@@ -41,18 +38,6 @@ for (const each of stack.node.root.node.findAll().filter(TerraformStack.isStack)
       expect(cluster.warnings).toMatchSnapshot();
     });
   });
-}
-
-/** Undefined for a further stack that has neither machines nor applications. */
-function clusterIn(each: TerraformStack): SynthesizedCluster | undefined {
-  try {
-    return SynthesizedCluster.fromStack(each);
-  } catch (error) {
-    if (each !== stack && String(error).includes("must define machines")) {
-      return undefined;
-    }
-    throw error;
-  }
 }
 `;
 
@@ -85,14 +70,10 @@ rmSync("${MACHINES_OUTPUT}", { recursive: true, force: true });
 
 for (const name of Object.keys(stacks)) {
   const folder = \`${MACHINES_OUTPUT}/\${name}\`;
-  try {
-    const cluster = SynthesizedCluster.fromJson(read(\`\${output}/stacks/\${name}/cdk.tf.json\`));
-    cluster.writeTo(folder);
-    cluster.machines.forEach((machine) => console.log(\`Wrote \${folder}/\${machine.name}\`));
-  } catch (error) {
-    if (!String(error).includes("must define machines")) {
-      throw error;
-    }
+  const cluster = SynthesizedCluster.fromJson(read(\`\${output}/stacks/\${name}/cdk.tf.json\`));
+  cluster.writeTo(folder);
+  cluster.machines.forEach((machine) => console.log(\`Wrote \${folder}/\${machine.name}\`));
+  if (cluster.machines.length === 0) {
     console.log(\`The stack \${name} has no machines.\`);
   }
 }

@@ -344,12 +344,15 @@ describe("other resources in the stack", () => {
   });
 });
 
-test("fails if the stack has no machines", () => {
-  const stack = new TerraformStack(new App({ outdir: tmpdir() }), "empty");
-  expect(() => SynthesizedCluster.fromStack(stack)).toThrow(
-    '[SynthesizedCluster] the stacks must define machines or applications of this library, got "0 other instances in empty"; add the stack',
-  );
-  expect(() => SynthesizedCluster.fromJson()).toThrow("0 other instances in no stack");
+test("reads a stack without machines, but says so if a test asks for one", () => {
+  const cluster = SynthesizedCluster.fromStack(new TerraformStack(new App({ outdir: tmpdir() }), "empty"));
+
+  expect(cluster).toMatchObject({ machines: [], settings: {}, edges: [], dnsRecords: [], warnings: [] });
+  expect(() => cluster.machine("master-1")).toThrow('got "master-1"; pass the stack with the machines');
+});
+
+test("fails without a stack", () => {
+  expect(() => SynthesizedCluster.fromJson()).toThrow("[SynthesizedCluster] at least one stack is required");
 });
 
 test.each(["", "{", "[]", "null", '"text"', "{}", 'resource "aws_instance" "a" {}'])(
