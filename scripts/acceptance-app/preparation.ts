@@ -52,9 +52,9 @@ export async function prepare(context: Context): Promise<string> {
   return [
     `This deploys a platform with its own VPC into the account ${account} in ${region}, and removes it again.`,
     `Its resources have the tag ${RUN_TAG}=${run}.`,
-    `Its machines, volumes, and NAT gateways cost up to ${perHour.toFixed(2)} US dollars an hour at Ireland's prices,`,
+    `Its machines, volumes, NAT gateways, and load balancers cost up to ${perHour.toFixed(2)} US dollars an hour at Ireland's prices,`,
     `or ${((perHour * timeLimit) / 60).toFixed(2)} if the run reaches its limit of ${timeLimit} minutes.`,
-    "Allow about 4 dollars more for downloads, snapshots, metrics, a load balancer, and one spot notice.",
+    "Allow about 4 dollars more for downloads, snapshots, metrics, and one spot notice.",
   ].join("\n");
 }
 

@@ -2,6 +2,7 @@ import { rmSync } from "fs";
 import { DbInstance } from "@cdktf/provider-aws/lib/db-instance";
 import { EbsVolume } from "@cdktf/provider-aws/lib/ebs-volume";
 import { Instance } from "@cdktf/provider-aws/lib/instance";
+import { Lb } from "@cdktf/provider-aws/lib/lb";
 import { AwsProvider } from "@cdktf/provider-aws/lib/provider";
 import { SsmParameter } from "@cdktf/provider-aws/lib/ssm-parameter";
 import { TerraformHclModule, TerraformResource, TerraformStack, TerraformVariable } from "cdktf";
@@ -131,7 +132,6 @@ test("lists what AWS bills besides the types of resources", () => {
     const scaling = AgentScaling.between(1, 5);
     new AutoScalingNodes(stack, "Scaling", { network, hostnamePrefix: "scaling", scaling, drainSeconds: 60, monitoring: true });
     new ArchiveBuilder(stack, "Build", { network, commands: ["true"], folder: "out", instanceType: "c5.2xlarge" });
-    new Instance(stack, "Public", { instanceType: "m6i.large", associatePublicIpAddress: true });
     const iops = new TerraformVariable(stack, "iops", {}).numberValue;
     new EbsVolume(stack, "Fast", { availabilityZone: "eu-west-1a", size: 5, type: "gp3", iops });
     ["Standard", "Advanced", undefined].forEach(
@@ -145,10 +145,29 @@ test("lists what AWS bills besides the types of resources", () => {
     "RHEL subscription": 4,
     "role that sends metrics to CloudWatch": 1,
     "build on c5.2xlarge, while it runs": 1,
-    "public IP address": 1,
     "volume with IOPS or MiB/s that are known after apply": 1,
     "advanced parameter": 1,
     awscc_sqs_queue: 1,
+  });
+});
+
+test("counts the hours of load balancers and public addresses", () => {
+  const { priced, withoutPrice } = items((stack) => {
+    new Lb(stack, "Public", { subnets: ["a", "b", "c"] });
+    new Lb(stack, "Private", { subnets: ["a", "b"], internal: true, loadBalancerType: "network" });
+    new Lb(stack, "Unknown", { subnets: new TerraformVariable(stack, "subnets", {}).listValue });
+    new Lb(stack, "Gateway", { subnets: ["a"], loadBalancerType: "gateway" });
+    new Instance(stack, "Server", { instanceType: "m6i.large", associatePublicIpAddress: true });
+  });
+
+  expect(["load balancer", "public IP address"].map((item) => [priced[item], priceOf(item)])).toEqual([
+    [3, 18],
+    [4, 4],
+  ]);
+  expect(withoutPrice).toMatchObject({
+    "load balancer, for its capacity units": 3,
+    "load balancer with an unknown number of public addresses": 1,
+    "load balancer of a different type": 1,
   });
 });
 

@@ -4,7 +4,7 @@ import { buildsOf, manifestsOf } from "../../stacks/manifests";
 import { copiesOf, metadataOf, Resource, resourcesOf } from "../../stacks/resources";
 import { literal, Stack } from "../../stacks/stacks";
 import { averageLimits } from "./average-limits";
-import { FREE_TYPES, GP3, NAT_GATEWAY, PUBLIC_IP, TYPE_NAMES } from "./prices";
+import { FREE_TYPES, GP3, LOAD_BALANCER, NAT_GATEWAY, PUBLIC_IP, TYPE_NAMES } from "./prices";
 
 /** Something that AWS bills, such as an instance type. The two amounts differ for autoscaling pools. */
 export interface BilledItem {
@@ -85,6 +85,8 @@ function amountsOf(type: string, resource: Resource, owner?: NodesManifest): Amo
     }
     case "aws_ebs_volume":
       return disk({ ...resource, volume_size: resource.size, volume_type: resource.type });
+    case "aws_lb":
+      return loadBalancer(resource);
     case "aws_nat_gateway":
       return [[NAT_GATEWAY, 1]];
     case "aws_ssm_parameter":
@@ -94,6 +96,17 @@ function amountsOf(type: string, resource: Resource, owner?: NodesManifest): Amo
     default:
       return [[TYPE_NAMES[type] ?? type, 1]];
   }
+}
+
+/** A public load balancer has an address in each of its subnets. Capacity units depend on the traffic. */
+function loadBalancer({ load_balancer_type: type = "application", internal, subnets }: Resource): Amounts {
+  if (type !== "application" && type !== "network") {
+    return [[`${LOAD_BALANCER} of a different type`, 1]];
+  }
+  const addresses: Amounts = Array.isArray(subnets)
+    ? [[PUBLIC_IP, subnets.length]]
+    : [[`${LOAD_BALANCER} with an unknown number of public addresses`, 1]];
+  return [[LOAD_BALANCER, 1], [`${LOAD_BALANCER}, for its capacity units`, 1], ...(internal === true ? [] : addresses)];
 }
 
 /** What AWS adds to the price of an instance's type. */

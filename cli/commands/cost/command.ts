@@ -15,7 +15,7 @@ export function costCommand(): Command {
   return new Command("cost")
     .summary("estimate what the stacks cost each month on AWS")
     .description(
-      "Estimates the monthly cost of the instances, volumes, and NAT gateways of the synthesized stacks, including your own, and names " +
+      "Estimates the monthly cost of the instances, volumes, NAT gateways, and load balancers of the synthesized stacks, including your own, and names " +
         "everything that it has no price for. It connects to nothing.",
     )
     .argument(...STACKS_ARGUMENT)

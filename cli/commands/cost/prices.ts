@@ -2,6 +2,7 @@
 export const PRICE_LIST = { region: "eu-west-1", date: "October 2026" } as const;
 
 export const GP3 = "GiB of gp3 volumes";
+export const LOAD_BALANCER = "load balancer";
 export const NAT_GATEWAY = "NAT gateway with its address";
 export const PUBLIC_IP = "public IP address";
 
@@ -20,7 +21,9 @@ const FAMILIES: Array<[family: string, large: number, sizes: Record<string, numb
 
 const PRICES: ReadonlyMap<string, number> = new Map([
   [GP3, 0.088],
+  [LOAD_BALANCER, 18],
   [NAT_GATEWAY, 39],
+  [PUBLIC_IP, 4],
   ...FAMILIES.flatMap(([family, large, sizes]) =>
     Object.entries(sizes).map(([size, factor]) => [`${family}.${size}`, Math.round(large * factor * 100) / 100] as const),
   ),
@@ -47,7 +50,6 @@ export const TYPE_NAMES: Readonly<Record<string, string | undefined>> = {
   aws_cloudwatch_metric_alarm: "CloudWatch alarm, and its metrics",
   aws_dlm_lifecycle_policy: "backup schedule, for its snapshots",
   aws_eip: PUBLIC_IP,
-  aws_lb: "load balancer",
   aws_route53_zone: "DNS zone",
   aws_s3_bucket: "S3 bucket",
 };

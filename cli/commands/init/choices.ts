@@ -12,7 +12,7 @@ export interface Choices {
 }
 
 /** What the command `cost` estimates for a new project, rounded up. */
-export const MONTHLY_DOLLARS = { trial: 210, production: 690 };
+export const MONTHLY_DOLLARS = { trial: 210, production: 710 };
 
 /** A `MesosTeam` of separate constructs can have a longer `clusterName` than a `MesosCluster`. */
 const TEAM_CLUSTER_NAME = {
