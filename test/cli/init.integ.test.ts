@@ -12,6 +12,7 @@ import { projectFiles } from "../../cli/commands/init/project";
 import { teamImportsOf } from "../../cli/stacks/manifests";
 import { readStacks } from "../../cli/stacks/stacks";
 import * as library from "../../lib";
+import { VENDORS } from "../../lib/machine/software/vendors";
 import libraryPackage from "../../package.json";
 import { loadModule, runIn, runProject } from "../support/projects/run-project";
 
@@ -57,6 +58,26 @@ test.each([
   expect(new Set(JSON.stringify(scripts).match(/cdkt[nf]/g))).toEqual(new Set([cdk]));
   expect(printed).toContain(`The scripts use ${cdk},`);
   expect(printed.match(/(?<=npm (run )?)(?!run)\w+/g)?.sort()).toEqual(Object.keys(scripts).sort());
+});
+
+describe("the last output", () => {
+  const lastDay = String(VENDORS.clusterd.keyExpires);
+  const at = (time: string) => nextSteps(CHOICES, process.version, new Date(time));
+
+  test("names check before the deployment", () => {
+    expect(nextSteps(CHOICES, process.version)).toMatch(/npm run synth [^]*\.\/mesos check [^]*npm run deploy /);
+  });
+
+  test("says when the key of the Mesos packages has expired, and what to do", () => {
+    expect(at(`${lastDay}T00:00Z`)).not.toContain("expired");
+    expect(at("2999-01-01")).toMatch(new RegExp(`Mesos packages expired on ${lastDay}\\.[^]*\\./mesos check[^]*software\\.md`));
+  });
+
+  test("does not say that one edit makes production out of a deployed trial", () => {
+    expect(nextSteps({ ...CHOICES, trial: true }, process.version)).toMatch(
+      /set trial to false in main.ts before you deploy.*\n.*production\.md#grow-a-trial/,
+    );
+  });
 });
 
 describe("a team's project", () => {
@@ -112,17 +133,31 @@ app.synth();`;
     expect(log).toHaveBeenCalledWith(`Wrote ${machine}`);
   }
   expect(existsSync(former)).toBe(false);
+  expect(log).toHaveBeenCalledWith("The stack empty has no machines.");
   expect(FILES[".gitignore"]).toContain("machines.out/\n");
 });
 
-test("the project's test skips a further stack without machines", () => {
-  const main = FILES["main.ts"].replace("app.synth();", 'new TerraformStack(app, "plain"); app.synth();');
-  const { folder, stacks } = runProject({ ...FILES, "main.ts": main });
-  const describe = jest.fn();
+test("the project's test notices a changed resource in a stack without machines", () => {
+  const snapshotsWith = (name: string) => {
+    const shared = `const shared = new TerraformStack(app, "shared");
+new AwsProvider(shared, "aws", { region: "eu-west-1" });
+new (require("@cdktf/provider-aws/lib/ecr-repository").EcrRepository)(shared, "Images", { name: "${name}" });
+app.synth();`;
+    const { folder, stacks } = runProject({ ...FILES, "main.ts": FILES["main.ts"].replace("app.synth();", shared) });
+    const snapshots: unknown[] = [];
+    runIn(folder, FILES["main.test.ts"].replace('import { stack } from "./main";', ""), {
+      stack: stacks[0],
+      describe: (id: string, body: () => void) => id === "shared" && body(),
+      test: (_: string, body: () => void) => body(),
+      expect: (value: unknown) => ({ toMatchSnapshot: () => snapshots.push(value) }),
+    });
+    return snapshots;
+  };
 
-  runIn(folder, FILES["main.test.ts"].replace('import { stack } from "./main";', ""), { stack: stacks[0], describe });
-
-  expect(describe.mock.calls.map(([name]) => name)).toEqual(["prod"]);
+  for (const name of ["shop", "store"]) {
+    expect(snapshotsWith(name)).toEqual([expect.stringMatching(`Images \\(aws_ecr_repository\\)[^]*name: ${name}\n`), []]);
+  }
+  expect(FILES["main.test.ts"] + FILES["write-machines.ts"]).not.toContain("catch");
 });
 
 async function freePort(): Promise<number> {

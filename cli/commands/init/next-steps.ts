@@ -1,3 +1,4 @@
+import { VENDORS } from "../../../lib/machine/software/vendors";
 import { LAUNCHER } from "../../launcher";
 import { cdkFor, CDKTN_NODE, MACHINES_OUTPUT } from "../../scaffold/scaffold";
 import { columns } from "../../terminal/output";
@@ -9,6 +10,7 @@ const COMMANDS = [
   ["npm run machines", `write each machine's cloud-config and files into ${MACHINES_OUTPUT}`],
   ["npm run cost", "estimate the monthly cost"],
   [`${LAUNCHER} local up`, "boot the cluster on this computer, without AWS"],
+  [`${LAUNCHER} check`, "check the synthesized stack's software, and your account"],
   ["npm run diff", "show the plan, and change nothing"],
   ["npm run deploy", "create the secrets in AWS, show the plan, and ask"],
   [`${LAUNCHER} status`, "show the deployed cluster's health"],
@@ -17,8 +19,10 @@ const COMMANDS = [
 ];
 
 /** The last output of the command. */
-export function nextSteps(choices: Choices, nodeVersion: string): string {
-  return choices.team === undefined ? clusterSteps(choices, nodeVersion) : teamSteps(choices.team, choices, nodeVersion);
+export function nextSteps(choices: Choices, nodeVersion: string, now = new Date()): string {
+  return choices.team === undefined
+    ? clusterSteps(choices, nodeVersion) + expiredKey(now)
+    : teamSteps(choices.team, choices, nodeVersion);
 }
 
 function teamSteps(team: string, { name, region }: Choices, nodeVersion: string): string {
@@ -49,9 +53,10 @@ function clusterSteps({ name, region, trial }: Choices, nodeVersion: string): st
   const commands = columns(COMMANDS).map((line) => `  ${line}`);
   const cost = trial
     ? `On AWS, this trial size costs about ${MONTHLY_DOLLARS.trial} US dollars a month, plus traffic and monitoring.\n` +
-      "For production, set trial to false in main.ts."
-    : `On AWS, this production size costs about ${MONTHLY_DOLLARS.production} US dollars a month, plus traffic, monitoring, and a\n` +
-      `load balancer. To start with about ${MONTHLY_DOLLARS.trial}, set trial to true in main.ts before you deploy.`;
+      "For production, set trial to false in main.ts before you deploy.\n" +
+      "To grow a trial that is already deployed, see docs/production.md#grow-a-trial."
+    : `On AWS, this production size costs about ${MONTHLY_DOLLARS.production} US dollars a month, plus traffic and monitoring.\n` +
+      `To start with about ${MONTHLY_DOLLARS.trial}, set trial to true in main.ts before you deploy.`;
 
   return `
 The project for ${name} in ${region} is ready. Commit it, including the .tgz file.
@@ -64,6 +69,18 @@ Terraform's state will be the file terraform.${name}.tfstate, which git ignores.
 Keep it safe, or add a backend such as S3Backend before you deploy. A team needs a backend.
 
 ${cost}`;
+}
+
+function expiredKey(now: Date): string {
+  const { keyExpires } = VENDORS.clusterd;
+  if (keyExpires === undefined || now.toISOString().slice(0, 10) <= keyExpires) {
+    return "";
+  }
+  return `
+
+The last known signing key of the Mesos packages expired on ${keyExpires}. Unless the vendor has renewed it,
+your deployment will stop before it creates a machine. To find out, synthesize the stack, and run ${LAUNCHER} check.
+If the key is still expired, install from a mirror: docs/software.md#if-a-vendors-key-has-expired`;
 }
 
 function installedCdk(nodeVersion: string): string {
