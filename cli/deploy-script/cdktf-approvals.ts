@@ -3,7 +3,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { parseJson } from "../parse-json";
 import { readStacks } from "../stacks/stacks";
-import { Options } from "./options";
+import { hasFlag, Options } from "./options";
 
 /**
  * cdktf exits with 0 after a dismissed plan, and repaints the screen, so its output cannot be read. But its file of outputs lists only
@@ -16,7 +16,7 @@ export async function withApprovals(
   stacks: readonly string[],
   deploy: (args: readonly string[]) => Promise<number>,
 ): Promise<{ readonly status: number; readonly unapproved: readonly string[] }> {
-  if (args.some((word, index) => word === "--auto-approve" && args[index + 1] !== "false")) {
+  if (hasFlag({ args }, "--auto-approve")) {
     return { status: await deploy([]), unapproved: [] };
   }
 

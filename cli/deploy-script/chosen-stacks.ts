@@ -2,9 +2,11 @@ import minimatch from "minimatch";
 import { Failure } from "../failure";
 import { advised } from "../launcher";
 import { secretsOf } from "../secrets/generated";
-import { teamImportsOf } from "../stacks/manifests";
-import { readStacks, stackNamesIn } from "../stacks/stacks";
-import { Options } from "./options";
+import { manifestsOf, teamImportsOf } from "../stacks/manifests";
+import { dependenciesIn, readStacks, stackNamesIn } from "../stacks/stacks";
+import { hasFlag, Options } from "./options";
+
+const IGNORE_MISSING = "--ignore-missing-stack-dependencies";
 
 /** The synthesized stacks that `cdktn deploy` deploys. */
 export function chosenStacks({ output, patterns }: Options): readonly string[] {
@@ -21,6 +23,29 @@ export function chosenStacks({ output, patterns }: Options): readonly string[] {
     throw new Failure(`nothing was deployed, because the app has no stack ${unmatched}`, `use one of ${all.join(", ")}`);
   }
   return patterns.length === 0 ? all : all.filter((name) => patterns.some((pattern) => minimatch(name, pattern)));
+}
+
+/** The further stacks without which cdktn would refuse the chosen ones. A different cluster is never deployed unless the user names it. */
+export function missingDependencies(options: Options, chosen: readonly string[]): string[] {
+  if (hasFlag(options, IGNORE_MISSING)) {
+    return [];
+  }
+
+  const dependencies = dependenciesIn(options.output);
+  const needed = new Set(chosen);
+  // The loop also visits the names that it adds.
+  for (const name of needed) {
+    for (const other of dependencies.get(name)?.filter((each) => !needed.has(each) && dependencies.has(each)) ?? []) {
+      if (readStacks({ output: options.output }, [other]).flatMap(manifestsOf).length > 0) {
+        throw new Failure(
+          `nothing was deployed, because ${name} depends on ${other}, which has machines`,
+          `name ${other} too, or add ${IGNORE_MISSING} if it is up to date`,
+        );
+      }
+      needed.add(other);
+    }
+  }
+  return [...dependencies.keys()].filter((name) => needed.has(name) && !chosen.includes(name));
 }
 
 /** Whether a stack has generated secrets. */

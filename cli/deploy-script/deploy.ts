@@ -3,7 +3,7 @@ import type { Cdk } from "../../lib/core/project-scripts";
 import { printColored } from "../terminal/dialog";
 import { print, printError } from "../terminal/output";
 import { withApprovals } from "./cdktf-approvals";
-import { chosenStacks, hasSecrets, isOfTeam } from "./chosen-stacks";
+import { chosenStacks, hasSecrets, isOfTeam, missingDependencies } from "./chosen-stacks";
 import { DeploymentLog } from "./deployment-log";
 import { folderArgs, parseOptions } from "./options";
 import { deploymentResult, notApproved, notStarted, synthesisErrors } from "./result";
@@ -28,7 +28,13 @@ export async function deploy(cdk: Cdk, args: readonly string[]): Promise<number>
     return end(synthesized, notStarted("the synthesis", steps.isInterrupted, synthesisErrors(synthesis)));
   }
 
-  const stacks = chosenStacks(options);
+  const chosen = chosenStacks(options);
+  const added = missingDependencies(options, chosen);
+  if (added.length > 0) {
+    print(`The deployment includes these dependencies: ${added.join(", ")}`);
+  }
+
+  const stacks = [...added, ...chosen];
   const withSecrets = stacks.filter((name) => hasSecrets(options, name));
   const creation = ["create-secrets", ...folderArgs(options), ...withSecrets];
   const created = withSecrets.length === 0 ? 0 : await steps.run(PLAIN_COMMAND, creation);
@@ -36,7 +42,7 @@ export async function deploy(cdk: Cdk, args: readonly string[]): Promise<number>
     return end(created, notStarted("create-secrets", steps.isInterrupted));
   }
 
-  const deployment = ["deploy", "--skip-synth"];
+  const deployment = ["deploy", "--skip-synth", ...added];
   if (cdk === "cdktf") {
     const run = (more: readonly string[]) => steps.run(cdk, [...deployment, ...more, ...args]);
     const { status, unapproved } = await withApprovals(options, stacks, run);
@@ -45,7 +51,7 @@ export async function deploy(cdk: Cdk, args: readonly string[]): Promise<number>
 
   const log = new DeploymentLog(stacks, printColored, printError);
   const status = await steps.run(cdk, [...deployment, ...args], log);
-  const isTeam = stacks.every((name) => isOfTeam(options, name));
+  const isTeam = chosen.every((name) => isOfTeam(options, name));
   const result = deploymentResult(log, { status, isInterrupted: steps.isInterrupted, isTeam, options });
   // cdktn also exits with 0 if it has applied nothing.
   return end(status === 0 && !log.isComplete ? 1 : status, result);

@@ -48,6 +48,11 @@ export function parseOptions(args: readonly string[]): Options {
   return { output, patterns, outputsFile: outputsFile ?? process.env.CDKTF_OUTPUTS_FILE, appArgs, args };
 }
 
+/** Whether the user has turned on one of cdktn's boolean options. */
+export function hasFlag({ args }: Pick<Options, "args">, flag: string): boolean {
+  return args.some((word, index) => word === `${flag}=true` || (word === flag && args[index + 1] !== "false"));
+}
+
 /** The library's command reads neither the environment nor `cdktf.json`. */
 export function folderArgs({ output }: Options): string[] {
   return output === DEFAULT_OUTPUT ? [] : [`--output=${output}`];

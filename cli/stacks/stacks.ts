@@ -83,6 +83,12 @@ export function stackNamesIn(folder: string): string[] {
   return [...writtenStacks(folder, join(folder, "manifest.json")).keys()];
 }
 
+/** For each stack of the last successful synthesis, the stacks that it depends on directly. */
+export function dependenciesIn(folder: string): Map<string, readonly string[]> {
+  const { stacks } = readJson<{ stacks: Record<string, { dependencies?: string[] }> }>(join(folder, "manifest.json"));
+  return new Map(Object.entries(stacks).map(([name, { dependencies = [] }]) => [name, dependencies]));
+}
+
 function withOptions(all: readonly Part[], { account, provider }: Omit<StackOptions, "output">): Stack[] {
   const nameOf = (part: Part) => (part.provider?.alias === undefined ? "aws" : `aws.${part.provider.alias}`);
   const chosen = all.filter((part) => provider === undefined || nameOf(part) === provider);

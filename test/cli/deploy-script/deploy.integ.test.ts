@@ -1,6 +1,8 @@
 import { readFileSync, renameSync, writeFileSync } from "fs";
 import { join } from "path";
 import { deploy } from "../../../cli/deploy-script/deploy";
+import { NodeGroup } from "../../../lib";
+import { newNetwork, newStack, Synthesized } from "../../support/cluster";
 import { libraryGlobals } from "../library-globals";
 import { enterProject } from "./project";
 import { interceptSignals } from "./signals";
@@ -47,6 +49,46 @@ test("synthesizes, creates the secrets, deploys, and prints the result on standa
     stdout: expect.stringMatching(/^Synthesized\nInitializing.*\nApply complete.*\n\nDeployed prod: 1 added\.\nHealth/),
     stderr: "",
   });
+});
+
+describe("a stack with dependencies", () => {
+  const DEPENDENCIES: Record<string, string[]> = { staging: ["shared"], shared: ["base"], prod: ["shared"], apps: ["prod"] };
+  const stacks = ["base", "shared", "staging", "prod", "apps"];
+  const prepare = (folder: string) => {
+    const write = (file: string, json: object) => writeFileSync(join(folder, "cdktf.out", file), JSON.stringify(json));
+    const prod = newStack("prod");
+    new NodeGroup(prod, "Nodes", { network: newNetwork(prod), size: 1 });
+    write("prod/cdk.tf.json", Synthesized.of(prod).json);
+    ["base", "shared"].forEach((name) => write(`${name}/cdk.tf.json`, {}));
+    const entries = stacks.map((name) => [name, { workingDirectory: name, dependencies: DEPENDENCIES[name] }]);
+    write("manifest.json", { stacks: Object.fromEntries(entries) });
+  };
+  const deployOf = (args: string, cdk?: Run["cdk"]) => deployWith("", { stacks, prepare, cdk, args: args.split(" ") });
+
+  test.each(["cdktn", "cdktf"] as const)("gets its shared stacks with %s", async (cdk) => {
+    expect(await deployOf("staging --auto-approve", cdk)).toMatchObject({
+      calls: [
+        `${cdk} synth`,
+        "mesos-constructs create-secrets staging",
+        `${cdk} deploy --skip-synth base shared staging --auto-approve`,
+      ],
+      stdout: expect.stringContaining("The deployment includes these dependencies: base, shared\n"),
+    });
+  });
+
+  test.each(["apps --ignore-missing-stack-dependencies", "apps prod base shared", "*"])("adds nothing to %s", async (args) => {
+    expect((await deployOf(args)).calls.at(-1)).toBe(`cdktn deploy --skip-synth ${args}`);
+  });
+
+  test.each(["apps", "apps --ignore-missing-stack-dependencies false"])(
+    "never adds a stack with machines to %s",
+    async (args) => {
+      await expect(deployOf(args)).rejects.toThrow(
+        "nothing was deployed, because apps depends on prod, which has machines; " +
+          "name prod too, or add --ignore-missing-stack-dependencies if it is up to date",
+      );
+    },
+  );
 });
 
 test("does not advise a team to run status", async () => {
