@@ -1,5 +1,6 @@
 import { mkdirSync, readFileSync, writeFileSync } from "fs";
 import { delimiter, join } from "path";
+import { DEFAULT_OUTPUT, stackNamesIn } from "../../cli/stacks/stacks";
 import { shellQuote } from "../../lib/machine/files/formats";
 import { setActivity } from "../embedded-aws/activity";
 import { PROJECT } from "../embedded-aws/folders";
@@ -15,13 +16,15 @@ export async function keepRunning(cli: CdkCli, environment: NodeJS.ProcessEnv, p
   const launcher = join(cli.folder, "emulated");
   writeFileSync(launcher, launcherText(cli.folder, { ...environment, ...cli.variables }), { mode: 0o755 });
   addCommand(cli.folder);
+  const commands = deploymentCommands(stackNamesIn(join(cli.folder, DEFAULT_OUTPUT))).map(
+    (words) => `  "$emulated" ${cli.name} ${words} --skip-provider-lock`,
+  );
   const interrupted = new Promise((resolve) => SIGNALS.forEach((signal) => process.once(signal, resolve)));
   process.stdout
     .write(`The emulated AWS keeps running. Change the app in ${project === PROJECT ? join(PROJECT, "examples/small-cluster") : project}, and use a second terminal:
 
   emulated=${shellQuote(launcher)}
-  "$emulated" ${cli.name} diff --skip-provider-lock
-  "$emulated" ${cli.name} deploy --skip-provider-lock
+${commands.join("\n")}
   "$emulated" ${COMMAND_NAME} cost
 
 It runs a command with a separate state, and with AWS_ENDPOINT_URL=${environment.AWS_ENDPOINT_URL} and dummy credentials instead of yours.
@@ -31,6 +34,11 @@ Machines do not boot here, so each step on them succeeds without running. script
 To stop the emulated AWS and delete its cluster, press Ctrl-C here, or run: kill ${process.pid}
 `);
   await interrupted;
+}
+
+/** With several stacks, `diff` needs exactly one name, and `deploy` needs each stack's dependencies. */
+export function deploymentCommands(stacks: readonly string[]): string[] {
+  return stacks.length > 1 ? [...stacks.map((name) => `diff ${name}`), "deploy '*'"] : ["diff", "deploy"];
 }
 
 /** The clone may have no build, so the library's command runs from its source. */
