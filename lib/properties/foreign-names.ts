@@ -44,6 +44,12 @@ const WORKLOADS: readonly ForeignNames[] = [
   { names: ["healthCheckGracePeriod", "startPeriod"], ours: ["gracePeriod", "healthChecks[].gracePeriod"] },
   { names: ["retries", "unhealthyThresholdCount"], ours: ["maxConsecutiveFailures"] },
   { names: ["publicLoadBalancer", "assignPublicIp"], ours: ["routes[].internetFacing"] },
+  { names: ["public"], ours: ["routes[].internetFacing"], example: "true" },
+  {
+    names: ["autoScaling", "autoscaling", "autoScaleTaskCount"],
+    beside: "instances",
+    advice: "set instances, because the library has no autoscaler for applications; if you run your own, set autoscaled to true",
+  },
   { names: ["domainName"], ours: ["routes[].host", "publicHttps.domainName", "https.domainName"] },
   { names: ["loadBalancer", "cloudMapOptions", "serviceConnectConfiguration"], ours: ["routes"] },
   { names: ["cluster"], ours: ["marathon", "metronome", "masters"] },
@@ -62,7 +68,11 @@ const WORKLOADS: readonly ForeignNames[] = [
 ];
 
 const SCALING: readonly ForeignNames[] = [
-  { names: ["minCapacity", "maxCapacity", "minSize", "maxSize"], ours: ["scaling"], example: "AgentScaling.between(1, 10)" },
+  {
+    names: ["minCapacity", "maxCapacity", "minSize", "maxSize", "autoScaling"],
+    ours: ["scaling"],
+    example: "AgentScaling.between(1, 10)",
+  },
   { names: ["minSize"], ours: ["minCapacity"] },
   { names: ["maxSize"], ours: ["maxCapacity"] },
   {

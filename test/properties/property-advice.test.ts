@@ -18,6 +18,8 @@ describe("a name from the AWS CDK", () => {
     ["MarathonApplicationProps", "memoryLimitMiB", "mem? Use a value such as Size.mebibytes(512)"],
     ["MarathonApplicationProps", "cpu", "cpus? Use a value such as 0.25 for 256 CPU units"],
     ["MarathonApplicationProps", "containerPort", "container.portMappings?"],
+    ["MarathonApplicationProps", "public", "routes[].internetFacing? Use a value such as true"],
+    ["MesosAgentPoolProps", "autoScaling", "scaling?"],
     ["MetronomeJobProps", "image", "docker.image?"],
     ["JenkinsAgentTemplate", "image", "dockerImage?"],
     ["MesosAgentPoolProps", "minCapacity", "scaling? Use a value such as AgentScaling.between(1, 10)"],
@@ -94,6 +96,8 @@ describe("a misplaced property", () => {
   test.each([
     [{ container: { secretEnv: {} } }, "move it to options.secretEnv"],
     [{ publicHttps: {} }, "move it to traefik.publicHttps of the MesosCluster"],
+    [{ public: true }, "did you mean options.routes[].internetFacing?"],
+    [{ autoScaling: { max: 5 } }, "set instances, because the library has no autoscaler for applications"],
     [{ connections: [] }, "call connections.allowTo()"],
   ])("in addApplication(), %j is told its place", (options, advice) => {
     const cluster = new MesosCluster(strictStack(), "Cluster", { name: "prod" });
