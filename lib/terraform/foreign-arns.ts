@@ -26,11 +26,15 @@ export function foreignArns(
   for (const element of elements) {
     const inputs = REGIONAL_INPUTS[element.terraformResourceType] ?? [];
     const region = inputs.length > 0 ? regionOf(element) : undefined;
-    const text = region === undefined ? "" : JSON.stringify(inputs.map((input) => Reflect.get(element, input)));
-    for (const [arn, service, ofArn] of text.matchAll(ARN)) {
-      const what = `the ${NOUNS[service] ?? "action of an alarm"} must be in the region ${region} of ${element.node.path}`;
-      if (ofArn !== region && !found.has(arn)) {
-        found.set(arn, { service, what, got: arn, fix: `use an ARN in ${region}` });
+    for (const input of region === undefined ? [] : inputs) {
+      for (const [arn, service, ofArn] of JSON.stringify([Reflect.get(element, input)]).matchAll(ARN)) {
+        // The path of an alarm would point to the machines, and not to the property with the ARN.
+        const what = input.endsWith("ActionsInput")
+          ? `${input.replace(/Input$/, "")} must have only ARNs in the alarms' region ${region}`
+          : `the ${NOUNS[service] ?? "ARN"} must be in the region ${region} of ${element.node.path}`;
+        if (ofArn !== region && !found.has(arn)) {
+          found.set(arn, { service, what, got: arn, fix: `use an ARN in ${region}` });
+        }
       }
     }
   }

@@ -62,6 +62,19 @@ describe("the defaults", () => {
   });
 });
 
+test.each(["alarmActions", "okActions"])("names %s if its topic is in a different region", (property) => {
+  const arn = "arn:aws:sns:us-east-1:123456789012:pager";
+  const { stack } = newCluster({
+    trial: true,
+    alarmActions: undefined,
+    metrics: { alarms: { alarmActions: [PAGER], [property]: [arn] } },
+  });
+
+  expect(() => stack.runAllValidations()).toThrow(
+    `${property} must have only ARNs in the alarms' region eu-west-1, got "${arn}"`,
+  );
+});
+
 test("a trial with an application and a job costs less than 250 dollars, and has alarms for both", () => {
   const { stack, cluster } = newCluster({ trial: true });
   cluster.addApplication("Shop", { image: "shop:1", port: 8080, healthCheckPath: "/" });
