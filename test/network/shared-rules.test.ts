@@ -23,6 +23,18 @@ function cluster() {
   return { ...parts, importGroup, pool: parts.addPool("Agents") };
 }
 
+test("the default description of a rule does not depend on its first caller", () => {
+  const { stack, addApplication, importGroup } = cluster();
+  const { connections } = addApplication("Shop");
+  connections.allowTo(importGroup("Shop"), PORT);
+  connections.allowToCidr("10.99.0.0/16", PORT);
+
+  const rules = Object.values(Synthesized.of(stack).resources("aws_vpc_security_group_egress_rule"));
+  expect(rules.filter((rule) => rule.from_port === PORT.fromPort)).toMatchObject(
+    Array(2).fill({ description: "tasks to a server" }),
+  );
+});
+
 /** Prepares what the callers share, and returns what each of them does. */
 type Scenario = (parts: ReturnType<typeof cluster>) => (caller: string) => void;
 
