@@ -12,7 +12,7 @@ export function closedStacks(stacks: readonly Stack[]): Array<Stack & { readonly
   const closed = stacks.map((stack) => ({ ...stack, secrets: secretsOf(stack.json) })).filter(({ secrets }) => secrets.size > 0);
   if (closed.length === 0) {
     throw new Failure(
-      `found no closed cluster in ${stacks.map(({ name }) => name).join(", ")}`,
+      `found no hardened cluster in ${stacks.map(({ name }) => name).join(", ")}`,
       `set \`security\` on the masters, and run ${cdkCommand("synth")}`,
     );
   }

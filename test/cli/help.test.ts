@@ -23,6 +23,10 @@ test("the overview groups the commands by purpose, starts with status, and says 
   expect(overview).toMatch(/with \.\/mesos\.\n.* use: npx --no-install mesos-constructs\n$/);
 });
 
+test("all help says hardened for a cluster with authentication, as the guides do", () => {
+  expect([PROGRAM, ...COMMANDS].map(helpOf).join()).not.toMatch(/closed\s+cluster/);
+});
+
 test("all help fits into 100 columns", () => {
   const lines = [PROGRAM, ...COMMANDS].flatMap((command) => helpOf(command).split("\n"));
   expect(lines.filter((line) => line.length > 100)).toEqual([]);

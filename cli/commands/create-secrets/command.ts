@@ -10,8 +10,10 @@ import { RunningClusters } from "./running-clusters";
 
 export function createSecretsCommand(): Command {
   return new Command("create-secrets")
-    .summary("create the passwords and certificates that closed clusters lack")
-    .description("Creates the missing parameters of closed clusters, and keeps the existing ones. Needs the AWS CLI and openssl.")
+    .summary("create the passwords and certificates that hardened clusters lack")
+    .description(
+      "Creates the missing parameters of hardened clusters, and keeps the existing ones. Needs the AWS CLI and openssl.",
+    )
     .argument(...STACKS_ARGUMENT)
     .option("--new-authority", "create a missing CA even if its cluster has machines, which cuts off those with the old CA")
     .action(async (names: string[], { newAuthority = false }: { newAuthority?: boolean }, command: Command) => {

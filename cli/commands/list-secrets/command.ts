@@ -5,7 +5,7 @@ import { print } from "../../terminal/output";
 
 export function listSecretsCommand(): Command {
   return new Command("list-secrets")
-    .description("print the names of the generated parameters that closed clusters need")
+    .description("print the names of the generated parameters that hardened clusters need")
     .argument(...STACKS_ARGUMENT)
     .action((names: string[], _, command: Command) => {
       const stacks = closedStacks(readStacks(command.optsWithGlobals<StackOptions>(), names));

@@ -31,7 +31,7 @@ export function rotateCommand(): Command {
   const command = new Command("rotate")
     .summary("renew certificates, and bring changed secrets to running machines")
     .description(
-      "Renews the certificates of a closed cluster that expire within a year, and makes machines fetch their secrets again. Restarts the " +
+      "Renews the certificates of a hardened cluster that expire within a year, and makes machines fetch their secrets again. Restarts the " +
         "services whose files changed: voters one at a time with the leader last, and agents in batches. Tasks keep running if their framework " +
         "uses checkpoints. The plan names the other frameworks, and says if a password needs an interruption. " +
         "Exits with 2 if running tasks still need the old CA. After an interruption, run it " +
@@ -61,7 +61,7 @@ async function rotate(
   await checkPools(cluster);
   if (stored === undefined && (certificates || authority)) {
     throw new Failure(
-      `--${authority ? "authority" : "certificates"} needs a closed cluster`,
+      `--${authority ? "authority" : "certificates"} needs a hardened cluster`,
       "store your new certificates, and run the command without this option",
     );
   }

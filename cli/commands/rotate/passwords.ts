@@ -48,7 +48,7 @@ export function checkChanges(reports: Reports, aclsChanged: boolean): void {
   if (distrusting.length > 0) {
     throw new Failure(
       `the stored CA has no certificate that ${namesOf(distrusting.map(([machine]) => machine))} trust, so their tasks would end`,
-      "restore its previous value and key, and replace a closed cluster's CA with --authority. To accept an outage, reboot all machines",
+      "restore its previous value and key, and replace a hardened cluster's CA with --authority. To accept an outage, reboot all machines",
     );
   }
 }

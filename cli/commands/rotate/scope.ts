@@ -47,7 +47,7 @@ export async function findScope(
   );
   if (chosenLocations.size > 1 || authorities.size > 1) {
     throw new Failure(
-      `rotate changes one closed cluster at a time, got ${shortList([...authorities])} in ${[...chosenLocations].join(" and ")}`,
+      `rotate changes one hardened cluster at a time, got ${shortList([...authorities])} in ${[...chosenLocations].join(" and ")}`,
       "name the stack of one cluster, or choose its provider with --provider",
     );
   }
