@@ -3,6 +3,7 @@ import { chmodSync, readFileSync } from "fs";
 import { join } from "path";
 import { Synthesized } from "./support/cluster";
 import { savedDirectory } from "./support/inputs/user-files";
+import { stacksWith } from "./support/snippets/in-project";
 import { stackOf } from "./support/snippets/run";
 import { snippets } from "./support/snippets/snippets";
 
@@ -10,7 +11,7 @@ const [flowLogs, loadBalancer] = snippets().filter(({ name }) => name.startsWith
 
 describe("the manual's scan", () => {
   const resource = { aws_vpc: { main: {} } };
-  const STACK = { resource, moved: [{}], removed: [{}], terraform: { required_version: ">= 1.7" } };
+  const STACK = { resource, moved: [{}], removed: [{}], import: [{}], terraform: { required_version: ">= 1.7" } };
   const FINDING = { check_id: "CKV2_AWS_11", resource: "aws_vpc.main", check_name: "Ensure VPC flow logging" };
 
   const reportOf = (passed: number, findings: object[] = [], errors = 0) => ({
@@ -68,8 +69,8 @@ test("the manual's flow log covers the network's VPC", () => {
 });
 
 test("the manual's protections reach the public load balancer", () => {
-  const synthesized = Synthesized.of(stackOf(loadBalancer));
-  const [balancer] = Object.values(synthesized.resources("aws_lb"));
+  const synthesized = Synthesized.of(stacksWith(loadBalancer)[0]);
+  const balancer = Object.values(synthesized.resources("aws_lb")).find(({ internal }) => !internal);
 
   expect(balancer).toMatchObject({ internal: false, enable_deletion_protection: true, access_logs: { enabled: true } });
   expect(Object.values(synthesized.resources("aws_wafv2_web_acl_association"))).toMatchObject([
