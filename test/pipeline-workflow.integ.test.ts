@@ -15,7 +15,7 @@ interface Step {
 const TEXT = read("docs/pipeline/platform.yml");
 const WORKFLOW = parse(TEXT) as {
   on: { push: { branches: string[] } };
-  jobs: { platform: { environment: string; concurrency: unknown; steps: Step[] } };
+  jobs: { platform: { environment: string; concurrency: unknown; env: Record<string, string>; steps: Step[] } };
 };
 const JOB = WORKFLOW.jobs.platform;
 
@@ -44,6 +44,17 @@ test("checks the commit of every deployment before the login, and deploys one co
   expect(JOB.concurrency).toBe("platform-${{ github.event_name }}-${{ github.ref }}");
   // A private repository refuses a fetch without the token.
   expect(JOB.steps[0].with?.["persist-credentials"]).toBe(`\${{ ${GUARD.if} }}`);
+});
+
+test("runs the project's tests before it has credentials", () => {
+  const index = JOB.steps.findIndex(({ run }) => run === "npm test");
+  expect(JOB.steps[index]?.if).toBe("github.event_name != 'schedule'");
+  expect(index).toBeLessThan(JOB.steps.indexOf(stepNamed("Log in to AWS")));
+});
+
+test("sets the variable that the guide takes a tag from", () => {
+  const [, name] = /new TerraformVariable\(stack, "(\w+)"/.exec(read("docs/pipelines.md")) ?? [];
+  expect(JOB.env[`TF_VAR_${name}`]).toBe("${{ github.sha }}");
 });
 
 test("edits no comment, because all workflows of a repository comment as the same user", () => {

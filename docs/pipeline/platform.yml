@@ -26,6 +26,7 @@ jobs:
     concurrency: platform-${{ github.event_name }}-${{ github.ref }}
     env:
       MESOS_CONSTRUCTS_ACCEPT_LOSS: ${{ vars.MESOS_CONSTRUCTS_ACCEPT_LOSS }} # set it for one deployment only
+      TF_VAR_image_tag: ${{ github.sha }} # Terraform ignores it unless a stack has the variable image_tag
     steps:
       - uses: actions/checkout@v6
         with:
@@ -39,6 +40,8 @@ jobs:
           terraform_version: 1.11.4
           terraform_wrapper: false # the commands read Terraform's own output
       - run: npm ci
+      - run: npm test
+        if: github.event_name != 'schedule'
       - run: npm run synth
 
       # A job keeps its commit while it waits in the queue or for an approval, and when somebody runs it again.

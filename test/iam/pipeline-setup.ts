@@ -2,7 +2,6 @@ import { mkdirSync, readdirSync, symlinkSync } from "fs";
 import { join } from "path";
 import { read, ROOT } from "../support/manual";
 import { inFolder, output } from "../support/tools";
-import { DEPLOY_POLICY } from "./deploy-policy";
 import { ACCOUNT } from "./evaluator";
 
 /** How GitHub's tokens name a repository, since July 2026 and before. */
@@ -43,11 +42,12 @@ export function copiedFiles(repository = NEW_REPOSITORY): Record<string, string>
   });
 }
 
-/** The permissions of both roles. */
+/** The permissions that the guide gives both roles. */
 export function pipelineRoles(): { readonly deploy: object[]; readonly review: Policy } {
   const files = copiedFiles();
-  return {
-    deploy: [DEPLOY_POLICY, JSON.parse(files["aws/deploy-additions.json"])],
-    review: JSON.parse(files["aws/review-policy.json"]),
-  };
+  const policiesOf = (role: string) =>
+    [...commandsOf(6).matchAll(new RegExp(`--role-name ${role} .* file://(\\S+)`, "g"))].map(([, path]) =>
+      JSON.parse(files[path.replace(".github/", "")] ?? read(path.replace("node_modules/mesos-constructs/", ""))),
+    );
+  return { deploy: policiesOf("mesos-deploy"), review: policiesOf("mesos-review")[0] };
 }
