@@ -52,7 +52,8 @@ export interface ApplicationFields {
   readonly backoffFactor?: number;
 
   /**
-   * Command that a shell runs, at least two characters. Excludes `args`.
+   * Command that a shell runs, at least two characters. Excludes `args`. In the Docker engine, `/bin/sh` replaces the entry
+   * point of the image.
    *
    * @default - `args`, or the command of the container's image
    */

@@ -748,7 +748,8 @@ export interface MesosAgentFlags {
   readonly executorRegistrationTimeout?: Duration;
 
   /**
-   * Time between requests to register again, for executors built with Mesos before 1.1.2.
+   * Time between requests to register again, for executors built with Mesos before 1.1.2. With `libprocess.sslEnableTlsV13`,
+   * the pool sets 100 milliseconds, because executors then often miss the first request.
    *
    * Flag `--executor_reregistration_retry_interval`. Since Mesos 1.4.0.
    *
@@ -758,7 +759,7 @@ export interface MesosAgentFlags {
 
   /**
    * Time that executors have to register again after a restart of the agent. The agent waits for this time before it registers
-   * with the master.
+   * with the master. The tasks of an HTTP executor that misses it are killed, so raise it if agents log such timeouts.
    *
    * A duration of at most 15 seconds.
    *

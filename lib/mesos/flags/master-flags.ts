@@ -535,7 +535,9 @@ export interface MesosMasterFlags {
   readonly registry?: Registry;
 
   /**
-   * Time that a new leader has to read the registry before it exits.
+   * Time that a new leader has to read the registry before it exits. If the leader's metric `registrar/state_fetch_ms`
+   * approaches this time, raise it, or each master can abort once before one succeeds. Below 15 seconds, one abort can cause
+   * the next.
    *
    * Flag `--registry_fetch_timeout`.
    *
