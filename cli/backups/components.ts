@@ -61,7 +61,7 @@ export function copyWarnings(choices: readonly Choice[]): string[] {
  */
 const ZNODE_PASSWORD = /\/zookeeper(\/mesos)?$/;
 
-/** Warns if a closed cluster would be locked out of its restored znodes. */
+/** Warns if a hardened cluster would be locked out of its restored znodes. */
 export async function passwordWarnings(stack: Stack, aws: AwsCli, choices: readonly Choice[]): Promise<string[]> {
   const ensembles = choices.filter(({ component }) => component.name === "zookeeper");
   const names = [...secretsOf(stack.json).keys()].filter((name) => ZNODE_PASSWORD.test(name));

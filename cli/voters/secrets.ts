@@ -6,7 +6,7 @@ import { ParameterStore } from "../secrets/parameter-store";
 import { Stack } from "../stacks/stacks";
 import { shortList } from "../terminal/formats";
 
-/** Throws an error if a generated secret is missing. A new machine of a closed cluster would wait for its certificate. */
+/** Throws an error if a generated secret is missing. A new machine of a hardened cluster would wait for its certificate. */
 export async function checkSecrets(stacks: readonly Stack[]): Promise<void> {
   for (const stack of stacks) {
     const names = [...secretsOf(stack.json).keys()];

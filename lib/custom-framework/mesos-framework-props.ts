@@ -89,7 +89,7 @@ export interface MesosFrameworkProps extends MachineOptions {
    * Principal and secret for the masters (`MESOS_FRAMEWORK_PRINCIPAL`, `MESOS_FRAMEWORK_SECRET_FILE`). The masters accept the credential
    * automatically, unless they are imported. Mesos refuses a registered framework whose principal changes.
    *
-   * @default - in a closed cluster, `frameworkName` with a generated secret; otherwise none, which is an error if the masters require authentication
+   * @default - in a hardened cluster, `frameworkName` with a generated secret; otherwise none, which is an error if the masters require authentication
    */
   readonly authentication?: MesosCredential;
 
@@ -135,7 +135,7 @@ export interface MesosFrameworkProps extends MachineOptions {
 
   /**
    * Port on which masters and agents call a scheduler that uses libmesos (`LIBPROCESS_PORT`). Install libmesos with `program` or `packages`,
-   * unless the machines run Mesos. In a closed cluster, the firewall of the agents in this stack keeps tasks from this port.
+   * unless the machines run Mesos. In a hardened cluster, the firewall of the agents in this stack keeps tasks from this port.
    *
    * If the scheduler's address changes, all these agents therefore get an update.
    *
@@ -162,7 +162,7 @@ export interface MesosFrameworkProps extends MachineOptions {
   /**
    * Credential with which the scheduler protects its znodes (`STATE_ZK_USERNAME`, `STATE_ZK_PASSWORD_FILE`).
    *
-   * @default - in a closed cluster, `frameworkName` with a generated password; otherwise none, and any client of ZooKeeper can change the state
+   * @default - in a hardened cluster, `frameworkName` with a generated password; otherwise none, and any client of ZooKeeper can change the state
    */
   readonly zkAuthentication?: ZkAuthentication;
 

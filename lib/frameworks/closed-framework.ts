@@ -10,7 +10,7 @@ import { checkValue } from "../settings/check-value";
 import { FRAMEWORK_NAME } from "./framework-model";
 import { KeyAndCertificate } from "./framework-props";
 
-/** The defaults of a framework in a closed cluster. */
+/** The defaults of a framework in a hardened cluster. */
 export interface ClosedFramework {
   /** Imported masters cannot learn a new credential, so their frameworks have no default. */
   readonly authentication?: MesosCredential;
@@ -26,7 +26,7 @@ export interface ClosedFramework {
   password(purpose: string): Secret;
 }
 
-/** Checks the machines of a framework in a closed cluster. Returns its defaults, or `undefined` if the cluster or the framework is open. */
+/** Checks the machines of a framework in a hardened cluster. Returns its defaults, or `undefined` if the cluster or the framework is open. */
 export function closedFramework(
   scope: Construct,
   masters: IMesosMasters,
@@ -46,7 +46,7 @@ export function closedFramework(
     warn(
       scope,
       "changed-principal",
-      `${frameworkName} gets the identity of a closed cluster, which Mesos refuses if it ran before with a different principal; in that case, add it to openFrameworks`,
+      `${frameworkName} gets the identity of a hardened cluster, which Mesos refuses if it ran before with a different principal; in that case, add it to openFrameworks`,
     );
   }
   const password = (purpose: string) => closed.password(`frameworks/${frameworkName}/${purpose}`);

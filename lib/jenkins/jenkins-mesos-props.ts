@@ -25,7 +25,7 @@ export interface JenkinsAdministrator {
    */
   readonly user?: string;
 
-  /** Password. Each start of Jenkins sets it again. In a closed cluster, you can use `JenkinsMesos.generatedPassword()`. */
+  /** Password. Each start of Jenkins sets it again. In a hardened cluster, you can use `JenkinsMesos.generatedPassword()`. */
   readonly password: Secret;
 }
 
@@ -209,7 +209,7 @@ export interface JenkinsMesosOptions extends MachineOptions, DaemonProcessProps 
    * User that runs the agents. The library creates it on the pools' machines. `root` has no restrictions. With plugin 2.0, a new user
    * needs a new `frameworkName`.
    *
-   * @default - `jenkins`, or the tasks' user in a closed cluster
+   * @default - `jenkins`, or the tasks' user in a hardened cluster
    */
   readonly agentUser?: string;
 
@@ -242,7 +242,7 @@ export interface JenkinsMesosOptions extends MachineOptions, DaemonProcessProps 
   readonly onDemandRegistration?: boolean;
 
   /**
-   * Port of libprocess, which masters and agents connect to. In a closed cluster, only masters can. Requires plugin 0.14.0 to 1.0.0.
+   * Port of libprocess, which masters and agents connect to. In a hardened cluster, only masters can. Requires plugin 0.14.0 to 1.0.0.
    *
    * @default 9092
    */
@@ -251,7 +251,7 @@ export interface JenkinsMesosOptions extends MachineOptions, DaemonProcessProps 
   /**
    * Credential for the masters. With plugin 2.0, a new principal needs a new `frameworkName`.
    *
-   * @default - a generated credential in a closed cluster. Otherwise none, and masters that require authentication reject the framework
+   * @default - a generated credential in a hardened cluster. Otherwise none, and masters that require authentication reject the framework
    */
   readonly authentication?: MesosCredential;
 
@@ -281,7 +281,7 @@ export interface JenkinsMesosOptions extends MachineOptions, DaemonProcessProps 
    * `slaveAgentPort` uses Jenkins' own key instead. For a Jenkins or a plugin that is too old for TLS, create a `JenkinsMesos`
    * instead of calling `addJenkins()`.
    *
-   * @default - plain HTTP on the machine, with a warning in a closed cluster. With `addJenkins()`, `JenkinsTls.fromCluster()`
+   * @default - plain HTTP on the machine, with a warning in a hardened cluster. With `addJenkins()`, `JenkinsTls.fromCluster()`
    */
   readonly tls?: JenkinsTls;
 

@@ -66,7 +66,7 @@ export class JenkinsMesos extends Construct implements IJenkinsMesos {
   }
 
   /**
-   * A password for `administrator` that `create-secrets` generates together with the other secrets of a closed cluster. Agents cannot read it.
+   * A password for `administrator` that `create-secrets` generates together with the other secrets of a hardened cluster. Agents cannot read it.
    * Jenkins' output `read_password` and the command `ui jenkins` show the command that prints it.
    *
    * @param masters masters with `security`

@@ -25,7 +25,7 @@ import { lockedPlugins } from "./plugins/locked-plugins";
 
 /** What the properties of a Jenkins resolve to. */
 export interface ResolvedJenkins {
-  /** With the defaults of a closed cluster. */
+  /** With the defaults of a hardened cluster. */
   readonly props: JenkinsMesosProps;
   readonly model: JenkinsModel;
   readonly packages: JenkinsPackages;

@@ -2,13 +2,13 @@ import { ConfigurationError } from "../core/errors";
 import { ClosedFramework, withClosedDefaults } from "../frameworks/closed-framework";
 import { MarathonServiceProps } from "./marathon-props";
 
-/** Returns the properties of a Marathon. In a closed cluster, its API requires TLS and authentication. */
+/** Returns the properties of a Marathon. In a hardened cluster, its API requires TLS and authentication. */
 export function closeMarathon(path: string, given: MarathonServiceProps, closed?: ClosedFramework): MarathonServiceProps {
   const { httpPort, readOnlyPort, options: { disableHttp, backupLocation } = {} } = given;
   if (closed === undefined) {
     if (readOnlyPort !== undefined && given.allowedSecrets === undefined && given.readyForSecrets !== true) {
       throw new ConfigurationError(path, {
-        what: "readOnlyPort requires a closed cluster or allowedSecrets",
+        what: "readOnlyPort requires a hardened cluster or allowedSecrets",
         got: readOnlyPort,
         fix: "remove it, or set allowedSecrets, or `security` on the masters",
       });
@@ -17,13 +17,13 @@ export function closeMarathon(path: string, given: MarathonServiceProps, closed?
   }
   if (httpPort !== undefined || disableHttp === false) {
     throw new ConfigurationError(path, {
-      what: `${httpPort === undefined ? "options.disableHttp: false" : "httpPort"} is not allowed in a closed cluster, whose Marathon accepts only HTTPS`,
+      what: `${httpPort === undefined ? "options.disableHttp: false" : "httpPort"} is not allowed in a hardened cluster, whose Marathon accepts only HTTPS`,
       fix: "remove it, and use httpsPort to choose the port",
     });
   }
   if (closed.sharesMachines && backupLocation?.startsWith("s3:") === true && !backupLocation.includes("access_key=")) {
     throw new ConfigurationError(path, {
-      what: "options.backupLocation in S3 requires dedicated machines in a closed cluster, because Marathon cannot use the role of shared ones",
+      what: "options.backupLocation in S3 requires dedicated machines in a hardened cluster, because Marathon cannot use the role of shared ones",
       got: backupLocation,
       fix: "set `size`, or use a file: location",
     });

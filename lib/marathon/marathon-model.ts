@@ -217,7 +217,7 @@ function statsdOptions(path: string, version: string, statsd: MarathonStatsd): M
 
 /** Lists all options that are wrong whatever the other properties are. */
 export function checkMarathonSettings(path: string, props: Partial<MarathonServiceProps>): void {
-  // A closed cluster replaces this option.
+  // A hardened cluster replaces this option.
   const replaced = props.masters?._security.closed === undefined ? {} : { disableHttp: undefined };
   checkAll(
     () => checkEachOption(marathonOptions(path), marathonNames(path), { ...props.options, ...replaced }),

@@ -237,7 +237,7 @@ export interface MarathonServiceOptions extends FrameworkOptions {
   readonly httpsPort?: number;
 
   /**
-   * Port of the read-only API that Traefik uses in a closed cluster or with secrets, at least 1024.
+   * Port of the read-only API that Traefik uses in a hardened cluster or with secrets, at least 1024.
    *
    * It passes on only IDs, labels, constraints, ports, addresses, versions, and health, even for a custom `template`. In an open
    * cluster, it has no authentication, and Traefik must not share machines, an IAM role, or a security group with Marathon.

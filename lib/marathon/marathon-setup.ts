@@ -23,7 +23,7 @@ import { guardReleases } from "./release-guard";
 
 /** What the properties of a Marathon resolve to. */
 export interface ResolvedMarathon {
-  /** With the defaults of a closed cluster. */
+  /** With the defaults of a hardened cluster. */
   readonly props: MarathonServiceProps;
   readonly model: MarathonModel;
   readonly secrets: FrameworkSecrets;

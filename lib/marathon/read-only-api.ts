@@ -21,7 +21,7 @@ export interface ReadOnlyApi {
   readonly port: number;
   /** Whether the proxy has Marathon's password, which its clients therefore do not need. */
   readonly hasPassword: boolean;
-  /** In a closed cluster: the credentials of its clients, and the certificate of the CA that signed the proxy's certificate. */
+  /** In a hardened cluster: the credentials of its clients, and the certificate of the CA that signed the proxy's certificate. */
   readonly closed?: { readonly login: MarathonHttpCredentials; readonly authority: Secret };
   /** The proxy. Clients add it to Marathon's machines, so that it runs only if it has a client. */
   readonly role: MachineRole;

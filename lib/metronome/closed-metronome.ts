@@ -6,7 +6,7 @@ import { parseCidrBlock } from "../network/cidr";
 import { INodes } from "../nodes/nodes";
 import { MetronomeServiceProps } from "./metronome-props";
 
-/** Returns the properties of a Metronome in a closed cluster. It has no authentication, so every client that reaches it can start jobs. */
+/** Returns the properties of a Metronome in a hardened cluster. It has no authentication, so every client that reaches it can start jobs. */
 export function closeMetronome(
   scope: Construct,
   nodes: INodes,

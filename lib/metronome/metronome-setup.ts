@@ -16,7 +16,7 @@ import { metronomeRole } from "./metronome-role";
 
 /** What the properties of a Metronome resolve to. */
 export interface ResolvedMetronome {
-  /** With the defaults of a closed cluster. */
+  /** With the defaults of a hardened cluster. */
   readonly props: MetronomeServiceProps;
   readonly model: MetronomeModel;
 }

@@ -50,7 +50,7 @@ interface CollectorTls {
 
 const AUTHORITY = certificateFiles(SERVICE).authority;
 
-/** With the masters' `tls`, the collector gets a client certificate, because daemons can require one. Those of a closed cluster do not. */
+/** With the masters' `tls`, the collector gets a client certificate, because daemons can require one. Those of a hardened cluster do not. */
 function tlsOf(os: OperatingSystem, { ca, tls, authority: ofCluster }: MetricsModel, machine: MachineFacts): CollectorTls {
   if (ofCluster !== undefined) {
     return { options: { tls_ca: AUTHORITY }, fragment: { secretFiles: [secretFile(SERVICE, USER, AUTHORITY, ofCluster)] } };

@@ -48,7 +48,7 @@ export interface PrometheusDestination {
    * scrape configuration, alert rules, and Grafana dashboard require it.
    *
    * With a name, instances get tags by which Prometheus finds them, and an output lists existing hosts. Telegraf also runs on the machines of
-   * Traefik and of all frameworks, and collects the usage of disks and the metrics of Traefik. In a closed cluster, it serves HTTPS.
+   * Traefik and of all frameworks, and collects the usage of disks and the metrics of Traefik. In a hardened cluster, it serves HTTPS.
    *
    * Setting the name restarts Telegraf and Traefik. As after any change of their files, autoscaling pools renew their machines.
    *

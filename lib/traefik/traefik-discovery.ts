@@ -145,7 +145,7 @@ export class TraefikDiscovery extends Construct implements ITraefikDiscovery {
     // Unless `nodes` is set: instances, their A and PTR records, an IAM role, and a bucket if the user data is too large.
     this.nodes = createMachines(this, props);
 
-    // In a closed cluster or with secrets, this also installs a read-only proxy on Marathon's machines.
+    // In a hardened cluster or with secrets, this also installs a read-only proxy on Marathon's machines.
     const settings = resolveSettings(this, this.nodes, props);
     const { model } = settings;
     this._model = model;

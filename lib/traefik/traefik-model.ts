@@ -22,7 +22,7 @@ export interface TraefikContext {
   readonly domainName: string;
   /** API endpoint of each Marathon instance. */
   readonly endpoints: readonly string[];
-  /** Certificate of the CA of a closed cluster. */
+  /** Certificate of the CA of a hardened cluster. */
   readonly authority?: Secret;
   /** IPv4 blocks that contain the addresses of a public load balancer. */
   readonly balancerBlocks?: readonly string[];
@@ -76,7 +76,7 @@ export function resolveTraefik(
   const domain = checkDomain(path, props.domain ?? "marathon", domainName);
   const apiPort = checkPort(path, "apiPort", props.apiPort ?? 8088);
   checkSince(path, version, "1.4.0", "accessLog", accessLog || undefined);
-  checkSince(path, version, "1.4.0", "a closed cluster", authority);
+  checkSince(path, version, "1.4.0", "a hardened cluster", authority);
 
   const model: TraefikModel = {
     version,

@@ -171,7 +171,7 @@ export interface TraefikMarathonOptions extends PlainOptions {
    * Credentials for Marathon, if it requires authentication. Marathon has one user, so Traefik can then start any task.
    * If Marathon has secrets and `httpCredentials`, its read-only API logs in instead, and Traefik does not get this password.
    *
-   * @default - none; in a closed cluster, credentials that can only read
+   * @default - none; in a hardened cluster, credentials that can only read
    */
   readonly basicAuth?: TraefikBasicAuth;
 

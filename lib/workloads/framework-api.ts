@@ -230,6 +230,6 @@ export interface FrameworkMetrics {
   readonly credentials?: { readonly user: string; readonly password: Secret };
   /** Whether a plugin decides who may use the endpoint. */
   readonly hasAuthenticator?: boolean;
-  /** The CA of a closed cluster, if it signed the certificate of the endpoint. */
+  /** The CA of a hardened cluster, if it signed the certificate of the endpoint. */
   readonly authority?: Secret;
 }

@@ -80,7 +80,7 @@ export function installZooKeeper(
   return { readiness: new ReadinessProbe(ensemble, component), authenticateMembers };
 }
 
-/** The masters of a closed cluster are created after their ensemble, and then change its role. */
+/** The masters of a hardened cluster are created after their ensemble, and then change its role. */
 function closableRole(ensemble: Construct, nodes: INamedNodes, model: ZooKeeperModel) {
   const { path } = ensemble.node;
   const { isInAws } = nodes._machines;
@@ -102,7 +102,7 @@ function closableRole(ensemble: Construct, nodes: INamedNodes, model: ZooKeeperM
     }
     if (authentication.serverRequireSasl === true && !quorumAuthentication.serverRequireSasl) {
       throw new ConfigurationError(path, {
-        what: "quorumAuthentication.serverRequireSasl must be true in a closed cluster",
+        what: "quorumAuthentication.serverRequireSasl must be true in a hardened cluster",
         got: false,
         fix: "finish the switch to quorum authentication before you close the cluster",
       });

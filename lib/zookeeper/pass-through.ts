@@ -73,13 +73,13 @@ export function managedOptions(isAdopted: boolean): ManagedOptions {
   return { reserved: isAdopted ? [memory] : [memory, logging], own: ["-XX:+ExitOnOutOfMemoryError"] };
 }
 
-/** Rejects settings that would undo a protection of a closed cluster. */
+/** Rejects settings that would undo a protection of a hardened cluster. */
 export function checkStaysClosed(path: string, { extraConfig, javaOpts }: ZooKeeperPassThrough): void {
   for (const [property, keys] of Object.entries({ extraConfig: extraConfig.map(([key]) => key), javaOpts: keysOf(javaOpts) })) {
     const key = keys.find((each) => OPENS_CLUSTER.test(each));
     if (key !== undefined) {
       throw new ConfigurationError(path, {
-        what: `${property} must not change who can use ZooKeeper in a closed cluster`,
+        what: `${property} must not change who can use ZooKeeper in a hardened cluster`,
         got: key,
         fix: "remove it, or replace `security` of the masters with `zkAuthentication`",
       });

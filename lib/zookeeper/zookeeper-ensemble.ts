@@ -46,7 +46,7 @@ export interface IZooKeeperEnsemble extends IConstruct, IConnectable {
   readonly _fourLetterWords?: readonly string[];
 
   /**
-   * Prepares the members for a closed cluster: turns on quorum authentication, unless the members already have it. Only if this app defines them.
+   * Prepares the members for a hardened cluster: turns on quorum authentication, unless the members already have it. Only if this app defines them.
    * @internal
    */
   readonly _authenticateMembers?: (authentication: QuorumAuthentication) => void;

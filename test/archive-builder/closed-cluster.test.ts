@@ -40,11 +40,11 @@ function closedCluster(options: Partial<MesosArchiveProps>) {
   return { stack, masters, packages };
 }
 
-test("a closed cluster requires a build with TLS", () => {
+test("a hardened cluster requires a build with TLS", () => {
   expect(() => closedCluster({})).toThrow(/unlike this archive.* tls: true/);
 });
 
-test("a closed cluster runs all services from one build", () => {
+test("a hardened cluster runs all services from one build", () => {
   const { stack, masters, packages } = closedCluster({ tls: true, javaBindings: true });
   new MesosAgentPool(stack, "Agents", { masters, packages });
   new MarathonService(stack, "Marathon", { masters, packages: MarathonPackages.archive({ version: "1.11.24", ...FILE }) });
@@ -62,5 +62,5 @@ test("rejects port mapping, which bypasses the firewall", () => {
   const resources = MesosResources.parse("ephemeral_ports:[32768-57343]");
   expect(
     () => new MesosAgentPool(stack, "Agents", { masters, packages, isolators: ["network/port_mapping"], resources }),
-  ).toThrow("the firewall of a closed cluster cannot stop any task with the isolator network/port_mapping");
+  ).toThrow("the firewall of a hardened cluster cannot stop any task with the isolator network/port_mapping");
 });

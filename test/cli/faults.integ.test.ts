@@ -256,7 +256,7 @@ describe("in a cluster with drift", () => {
   });
 });
 
-describe("in a closed cluster", () => {
+describe("in a hardened cluster", () => {
   const generated: Record<string, string> = {};
 
   beforeAll(async () => {

@@ -22,7 +22,7 @@ describe("the defaults", () => {
   const output = Synthesized.of(stack);
   const machines = mesos.SynthesizedCluster.fromStack(stack);
 
-  test("give a closed cluster in three zones, with Traefik 2.11 behind a load balancer", () => {
+  test("give a hardened cluster in three zones, with Traefik 2.11 behind a load balancer", () => {
     const master = machines.machine("prod-master-3");
     expect(master.fqdn).toBe("prod-master-3.prod.mesos.internal");
     expect(master.file("/etc/mesos-master/quorum").content).toBe("2\n");

@@ -52,7 +52,7 @@ test("a stack with all seven constructs needs no address and no checksum", () =>
   expect(machine.packages).toEqual(expect.arrayContaining(["openjdk-8-jre-headless", "xz-utils"]));
 });
 
-test("the defaults work on the machines of a closed cluster's masters", () => {
+test("the defaults work on the machines of a hardened cluster's masters", () => {
   const stack = newStack();
   const zooKeeper = new ZooKeeperEnsemble(stack, "ZooKeeper", {
     network: newNetwork(stack),

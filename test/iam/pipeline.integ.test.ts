@@ -27,7 +27,7 @@ const parameter = (name: string) => arn("ssm", `parameter${name}`);
 const each = (actions: string[], ...resources: string[]) =>
   actions.flatMap((action) => resources.map((resource): Call => [action, resource]));
 
-/** The generated secrets of a closed cluster with a custom prefix. */
+/** The generated secrets of a hardened cluster with a custom prefix. */
 function generatedSecrets(): string[] {
   const stack = newStack();
   const zooKeeper = new ZooKeeperEnsemble(stack, "ZooKeeper", { network: newNetwork(stack) });
@@ -113,7 +113,7 @@ describe("the role for deployments", () => {
     expect(await wrongDecisions(deploy, { allowed })).toEqual([]);
   });
 
-  test("creates the secrets of a closed cluster, and no others", async () => {
+  test("creates the secrets of a hardened cluster, and no others", async () => {
     const actions = ["ssm:GetParameters", "ssm:PutParameter"];
     const allowed = each(actions, ...generatedSecrets().map(parameter));
     const denied = each(actions, parameter("/production/mesos-2/tls/authority-key"));

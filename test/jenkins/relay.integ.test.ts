@@ -148,7 +148,7 @@ describeUnless(missingGroovy, "plugin 2.0 in an open cluster", () => {
   });
 });
 
-describeUnless(missingGroovy, "plugin 2.0 in a closed cluster", () => {
+describeUnless(missingGroovy, "plugin 2.0 in a hardened cluster", () => {
   const SECRET = "s3:crät";
   const folder = temporaryFolder();
   let authority: Certificate;

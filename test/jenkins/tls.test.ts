@@ -7,7 +7,7 @@ import { fragment, model } from "./models";
 
 const tls = JenkinsTls.fromCluster();
 
-test("warns about plain HTTP only in a closed cluster", () => {
+test("warns about plain HTTP only in a hardened cluster", () => {
   const warned = [withClosedJenkins(), withClosedJenkins({ tls }), withJenkins()].map(({ stack }) =>
     warnings(stack).some((text) => text.includes("set tls to JenkinsTls.fromCluster()")),
   );

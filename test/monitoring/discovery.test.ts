@@ -28,7 +28,7 @@ function smallCluster(props: object = {}, stack = newStack()) {
   return { stack, nodes, masters };
 }
 
-describe("a closed cluster with clusterName", () => {
+describe("a hardened cluster with clusterName", () => {
   const stack = monitored({ clusterName: "production", isClosed: true });
   const cluster = SynthesizedCluster.fromStack(stack);
   const endpoint = { "mesos-constructs:cluster": "production", "mesos-constructs:metrics": "https:9273" };

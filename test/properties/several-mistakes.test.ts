@@ -29,7 +29,7 @@ function application(props: object): string[] {
   );
 }
 
-describe("a newcomer's mistakes in a closed cluster", () => {
+describe("a newcomer's mistakes in a hardened cluster", () => {
   const app = Testing.app({ context: { "mesos-constructs:strictProperties": true } });
   const stack = newStack("company", app);
   new mesos.MachineDefaults(stack, "Defaults", { access: mesos.MachineAccess.systemsManager() });

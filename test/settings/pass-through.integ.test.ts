@@ -21,7 +21,7 @@ const SERVICES = ["zookeeper", "mesos-master", "mesos-agent", "marathon", "metro
 type Service = (typeof SERVICES)[number];
 type Settings = Partial<Record<Service, object>>;
 
-/** All daemons except the agent on one machine. In a closed cluster, Traefik has its own, and there is no Jenkins. */
+/** All daemons except the agent on one machine. In a hardened cluster, Traefik has its own, and there is no Jenkins. */
 function cluster(settings: Settings, isClosed = false, stack = newStack()): TerraformStack {
   const network = newNetwork(stack);
   const nodes = new NodeGroup(stack, "Nodes", { network, size: 1, instanceType: "m5.2xlarge" });
@@ -157,7 +157,7 @@ test.each<Settings>([
   { zookeeper: { extraConfig: { skipACL: "yes" } } },
   { zookeeper: { javaOpts: ["-Dzookeeper.DigestAuthenticationProvider.superDigest=super:a"] } },
   { traefik: { extraFlags: { rest: "" } } },
-])("only a closed cluster rejects %j", (settings) => {
+])("only a hardened cluster rejects %j", (settings) => {
   cluster(settings);
   expect(() => cluster(settings, true)).toThrow("`security`");
 });

@@ -229,7 +229,7 @@ describeUnless(missingForTraefik(), "the real Traefik", () => {
       expect(cluster.log).not.toMatch(/generated certificate|level=error/);
     });
 
-    test("serves https, redirects to it, and logs in to the second Marathon of a closed cluster", async () => {
+    test("serves https, redirects to it, and logs in to the second Marathon of a hardened cluster", async () => {
       const [own, ofMarathon] = [newCertificate(["*.apps.internal"]), newCertificate(["localhost"])];
       const port = await freePorts(4);
       const password = 'a "b" \\ c';

@@ -48,7 +48,7 @@ function view(stack: TerraformStack) {
 
 describe.each([
   ["an open cluster", {}, "http"],
-  ["a closed cluster", CLOSED, "https"],
+  ["a hardened cluster", CLOSED, "https"],
 ])("with secrets in %s", (_, security, scheme) => {
   test("Traefik reaches only the filtering proxy, whether it is created before or after the applications", () => {
     const [first, last] = [cluster({}, security), cluster({}, security)];

@@ -34,7 +34,7 @@ rejects("a wrong port for HTTPS", V1, { https: { ...https, port: 0 } });
 rejects("a certificate that is no Secret", V1, { https: { ...https, certificate: NO_SECRET } });
 rejects("a key that is no Secret", V1, { https: { ...https, privateKey: NO_SECRET } });
 rejects("an access log on an old Traefik", "1.3.8", { accessLog: true });
-rejects("a closed cluster with an old Traefik", "1.3.8", {}, { authority: SECRET });
+rejects("a hardened cluster with an old Traefik", "1.3.8", {}, { authority: SECRET });
 rejects("publicHttps on Traefik 1", V1, { publicHttps });
 rejects("tcpPorts on Traefik 1", V1, { tcpPorts: [5432] });
 rejects("a wrong TCP port", V2, { tcpPorts: [5432, 0] });

@@ -28,7 +28,7 @@ const MAX_BYTES = 4096;
 const CONCURRENCY = 3;
 
 /**
- * The CA and the certificates of a closed cluster. The parameters are also the record of a new CA's progress:
+ * The CA and the certificates of a hardened cluster. The parameters are also the record of a new CA's progress:
  *
  * 1. `authority-next` and its key exist.
  * 2. `authority` has both certificates, the old one first. `authority-key` is still the old key.

@@ -1,6 +1,6 @@
 import { AWS } from "../../core/command";
 
-/** The name of an administrator's generated password, under the prefix of its closed cluster. */
+/** The name of an administrator's generated password, under the prefix of its hardened cluster. */
 export function passwordName(jenkinsName: string): string {
   return `frameworks/${jenkinsName}/administrator`;
 }

@@ -8,13 +8,13 @@ import { INodes } from "../../nodes/nodes";
 import { checkValue } from "../../settings/check-value";
 import { JenkinsModel } from "../jenkins-model";
 
-/** Returns a password among the secrets of a closed cluster, with their KMS key. */
+/** Returns a password among the secrets of a hardened cluster, with their KMS key. */
 export function administratorPassword(masters: IMesosMasters, name: string): Secret {
   const path = "JenkinsMesos.generatedPassword()";
   const { closed } = masters._security;
   if (closed === undefined) {
     throw new ConfigurationError(path, {
-      what: "masters must have `security`, because only a closed cluster has generated secrets",
+      what: "masters must have `security`, because only a hardened cluster has generated secrets",
       got: masters.node.path,
       fix: "store a password yourself, and set administrator.password to Secret.fromParameter()",
     });

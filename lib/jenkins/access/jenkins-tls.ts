@@ -4,7 +4,7 @@ import { checkSecret } from "../../machine/secrets/secret";
 /** The certificate with which Jenkins serves HTTPS on its machine. */
 export class JenkinsTls {
   /**
-   * The certificate that Jenkins' machine has for the cluster. The masters must be closed, or have `tls`. Clients must trust the cluster's
+   * The certificate that Jenkins' machine has for the cluster. The masters must have `security` or `tls`. Clients must trust the cluster's
    * CA.
    */
   public static fromCluster(): JenkinsTls {

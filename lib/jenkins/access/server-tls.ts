@@ -91,7 +91,7 @@ function upgradesForTls(version: string, plugin: MesosPlugin): string[] {
   ];
 }
 
-/** Returns the warning for a Jenkins without `tls` in a closed cluster. */
+/** Returns the warning for a Jenkins without `tls` in a hardened cluster. */
 export function plainHttpWarning(version: string, plugin: MesosPlugin): string {
   const upgrades = upgradesForTls(version, plugin);
   const firstStep = upgrades.length === 0 ? "" : `upgrade to ${upgrades.join(" with ")}, and then `;

@@ -95,7 +95,7 @@ export function sharedSecretsWarnings(jenkins: INodes, pools: readonly IMesosAge
     }));
 }
 
-/** Returns warnings about templates whose containers pass the firewall of a closed cluster, or can control their agent. */
+/** Returns warnings about templates whose containers pass the firewall of a hardened cluster, or can control their agent. */
 export function firewallWarnings(templates: readonly AgentTemplate[], masters: IMesosMasters): WarningDetails[] {
   return templates.flatMap(({ label, dockerImage, networking, privileged, volumes }) => {
     const subject = `the template ${label}`;

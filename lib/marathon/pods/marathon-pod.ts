@@ -83,7 +83,7 @@ export class MarathonPod extends Construct {
     const api = requireApi(this, props.marathon);
     if (api.isClosed) {
       throw new ConfigurationError(path, {
-        what: "pods cannot run in a closed cluster, because the token of their executor lets a task start containers as root",
+        what: "pods cannot run in a hardened cluster, because the token of their executor lets a task start containers as root",
         fix: "use one MarathonApplication for each container",
       });
     }

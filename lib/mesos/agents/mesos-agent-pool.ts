@@ -102,7 +102,7 @@ export class MesosAgentPool extends Construct implements IMesosAgentPool {
     this._attributes = model.attributes;
     warnAboutKeptUrls(this, model.kept);
 
-    // Only for an autoscaling pool in a closed cluster.
+    // Only for an autoscaling pool in a hardened cluster.
     createWildcardPtrRecords(this.nodes, this.masters._security.closed);
 
     // Marathon and Traefik add the rules for the ports of tasks.

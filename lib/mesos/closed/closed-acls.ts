@@ -59,7 +59,7 @@ export function closedAgentFeature(build: MesosBuild, given: MesosAcls = {}): Ag
     isolators: isAtLeast(build, "1.9.0") ? ["linux/nnp"] : [],
     warnings: launches.map(([name]) => ({
       id: "acls-allow-containers",
-      text: `acls.${name} lets every holder of the agents' credentials start containers in this closed cluster; remove it`,
+      text: `acls.${name} lets every holder of the agents' credentials start containers in this hardened cluster; remove it`,
     })),
   };
 }
@@ -68,7 +68,7 @@ export function closedAgentFeature(build: MesosBuild, given: MesosAcls = {}): Ag
 export function checkAuthorizer(path: string, flag: string, authorizer = "local"): void {
   if (authorizer !== "local") {
     throw new ConfigurationError(path, {
-      what: `flags.${flag} must be local in a closed cluster, which relies on ACLs`,
+      what: `flags.${flag} must be local in a hardened cluster, which relies on ACLs`,
       got: authorizer,
       fix: "remove it",
     });

@@ -127,7 +127,7 @@ export class ClosedCluster {
     const { tls, authentication = {} } = this.given;
     if (isUnresolved(this.options.kmsKeyArn)) {
       throw new ConfigurationError(path, {
-        what: "the KMS key of a closed cluster's secrets must be a literal ARN, because create-secrets runs before the apply",
+        what: "the KMS key of a hardened cluster's secrets must be a literal ARN, because create-secrets runs before the apply",
         fix: `set \`security\` of the masters to ClusterSecurity.closed({ parameters: "${this.options.parameters}", kmsKeyArn }), with the ARN of an existing key`,
       });
     }
@@ -140,7 +140,7 @@ export class ClosedCluster {
     const open = (["frameworks", "http"] as const).find((name) => authentication[name] === false);
     if (open !== undefined && this.isEnforced) {
       throw new ConfigurationError(path, {
-        what: `authentication.${open} must be true in a closed cluster`,
+        what: `authentication.${open} must be true in a hardened cluster`,
         got: false,
         fix: "remove it",
       });
@@ -150,7 +150,7 @@ export class ClosedCluster {
       principal === agents.principal || JSON.stringify(secret._reference) === JSON.stringify(agents.secret._reference);
     if ([...Object.values(others), ...(authentication.credentials ?? [])].some(isShared)) {
       throw new ConfigurationError(path, {
-        what: "authentication.agents must have its own principal and secret in a closed cluster",
+        what: "authentication.agents must have its own principal and secret in a hardened cluster",
         got: agents.principal,
         fix: "use a separate credential, or remove authentication.agents",
       });

@@ -21,14 +21,14 @@ function checkClosedMachines(scope: Construct, nodes: INodes, { isEnforced }: Cl
   const { path } = scope.node;
   if (aws === undefined) {
     throw new ConfigurationError(path, {
-      what: "nodes of a closed cluster must be AWS machines of this library, which have their own roles and PTR records",
+      what: "nodes of a hardened cluster must be AWS machines of this library, which have their own roles and PTR records",
       got: node.path,
       fix: "use a NodeGroup or a NodePool, or replace `security` of the masters with `authentication`, `tls`, and `acls`",
     });
   }
   if (operatingSystem._facts.systemdVersion < SYSTEMD_SINCE) {
     throw new ConfigurationError(path, {
-      what: "operatingSystem of a closed cluster must be Debian 12, or Ubuntu 22.04 or later",
+      what: "operatingSystem of a hardened cluster must be Debian 12, or Ubuntu 22.04 or later",
       got: operatingSystem.toString(),
       fix: "use one of these, or replace `security` of the masters with `authentication`, `tls`, and `acls`",
     });
@@ -36,7 +36,7 @@ function checkClosedMachines(scope: Construct, nodes: INodes, { isEnforced }: Cl
   // Clients reject wildcard certificates for a domain with one label.
   if (isUnresolved(domainName) || !domainName.includes(".")) {
     throw new ConfigurationError(path, {
-      what: "domainName of a closed cluster's network must be a literal name with a dot, because certificates contain it",
+      what: "domainName of a hardened cluster's network must be a literal name with a dot, because certificates contain it",
       got: domainName,
       fix: "use a name such as mesos.example.internal",
     });
@@ -64,7 +64,7 @@ export function checkAgentMachines(scope: Construct, nodes: INodes, closed: Clos
   const profile = nodes._machines.userInstanceProfile;
   if (profile !== undefined) {
     Annotations.of(scope).addInfo(
-      `the role of the instance profile ${profile} must deny all other secrets of the closed cluster; AmazonSSMManagedInstanceCore allows every parameter`,
+      `the role of the instance profile ${profile} must deny all other secrets of the hardened cluster; AmazonSSMManagedInstanceCore allows every parameter`,
     );
   }
 }
@@ -79,7 +79,7 @@ export function createWildcardPtrRecords({ _machines: machines }: INodes, closed
 function checkLiteralZones(path: string, { availabilityZones }: IClusterNetwork): void {
   if (isUnresolved(availabilityZones[0])) {
     throw new ConfigurationError(path, {
-      what: "scaling in a closed cluster needs literal availabilityZones, because the certificates contain their region",
+      what: "scaling in a hardened cluster needs literal availabilityZones, because the certificates contain their region",
       fix: "write them out in the network, or use a fixed pool",
     });
   }
@@ -105,12 +105,12 @@ function claimRole(scope: Construct, nodes: INodes, kind: "agents" | "services")
         node.path,
         role === machines
           ? {
-              what: `a closed cluster requires dedicated machines for agents, ${reason} through the machines' role`,
+              what: `a hardened cluster requires dedicated machines for agents, ${reason} through the machines' role`,
               got: nodes.node.path,
               fix: "remove `nodes` from the pool, and set its `size`",
             }
           : {
-              what: `a closed cluster requires a separate instanceProfileName for agents, ${reason}`,
+              what: `a hardened cluster requires a separate instanceProfileName for agents, ${reason}`,
               got: role,
               fix: "create a separate profile for the agents",
             },

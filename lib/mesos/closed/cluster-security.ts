@@ -100,7 +100,7 @@ export class ClusterSecurity {
     }
     if (step === undefined && openFrameworks !== undefined) {
       throw new ConfigurationError("ClusterSecurity", {
-        what: "openFrameworks requires step, because a closed cluster has no open frameworks",
+        what: "openFrameworks requires step, because a hardened cluster has no open frameworks",
         got: openFrameworks,
         fix: "move their tasks to new frameworks, and then remove the old frameworks and this option",
       });

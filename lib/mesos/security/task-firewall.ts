@@ -53,7 +53,7 @@ export function taskFirewallFeature(
   if (!metadata && !isClosed) {
     return undefined;
   }
-  const property = isClosed ? "the firewall of a closed cluster" : "taskMetadata BLOCKED";
+  const property = isClosed ? "the firewall of a hardened cluster" : "taskMetadata BLOCKED";
   checkRequirements(context, property, security, settings.flags);
   // Frameworks can add servers later.
   const firewall = () => localFirewall(os, `${service}.service`, { metadata, servers: isClosed ? settings.servers : [] });

@@ -6,14 +6,14 @@ import { hideRoleFromServices, keepApartFromAgents } from "../../mesos/closed/cl
 import { INodes } from "../../nodes/nodes";
 import { TraefikDiscoveryProps } from "../traefik-props";
 
-/** In a closed cluster, installs and returns the read-only API of Marathon. Traefik faces clients, so it must not be able to start tasks. */
+/** In a hardened cluster, installs and returns the read-only API of Marathon. Traefik faces clients, so it must not be able to start tasks. */
 export function closeTraefik(scope: Construct, nodes: INodes, props: TraefikDiscoveryProps): ReadOnlyApi | undefined {
   const { masters, node, _nodes: instances, _readOnlyApi: api } = props.marathon;
   const { closed } = masters._security;
   if (closed === undefined || api?.closed === undefined || instances === undefined) {
     if (closed?.isEnforced === true) {
       throw new ConfigurationError(scope.node.path, {
-        what: "marathon must not be imported in a closed cluster, because Traefik needs a read-only API on its machines",
+        what: "marathon must not be imported in a hardened cluster, because Traefik needs a read-only API on its machines",
         got: node.path,
         fix: "create TraefikDiscovery in the app that defines Marathon",
       });
@@ -23,12 +23,12 @@ export function closeTraefik(scope: Construct, nodes: INodes, props: TraefikDisc
   const given = (["basicAuth", "dcosToken", "marathonTls"] as const).find((name) => props[name] !== undefined);
   if (given !== undefined) {
     throw new ConfigurationError(scope.node.path, {
-      what: `${given} is not allowed in a closed cluster, which connects Traefik to a read-only API of Marathon`,
+      what: `${given} is not allowed in a hardened cluster, which connects Traefik to a read-only API of Marathon`,
       fix: "remove it",
     });
   }
   const besideMetronome = {
-    what: "nodes must not run Metronome in a closed cluster, because it has no authentication and Traefik could start jobs",
+    what: "nodes must not run Metronome in a hardened cluster, because it has no authentication and Traefik could start jobs",
     got: nodes.node.path,
     fix: "remove `nodes` to give Traefik dedicated machines",
   };

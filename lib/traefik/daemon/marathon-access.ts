@@ -12,7 +12,7 @@ import { TraefikDiscoveryProps } from "../traefik-props";
 import { closeTraefik } from "./closed-traefik";
 
 /**
- * How Traefik reads Marathon: directly, or through the read-only API in a closed cluster and with secrets. An application can add the first secret
+ * How Traefik reads Marathon: directly, or through the read-only API in a hardened cluster and with secrets. An application can add the first secret
  * after Traefik exists, which switches Traefik to that API.
  */
 export class MarathonAccess {
@@ -94,7 +94,7 @@ export class MarathonAccess {
     }
   }
 
-  /** Finds the ways around the proxy. In a closed cluster, authentication and the firewall of the machines block them. */
+  /** Finds the ways around the proxy. In a hardened cluster, authentication and the firewall of the machines block them. */
   private findings(sharesGroup: boolean): Findings {
     const { nodes, secrets } = this;
     const used = this.proxy?.closed === undefined ? FrameworkSecrets.usedIn(this.scope) : [];

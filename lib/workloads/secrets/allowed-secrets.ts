@@ -46,7 +46,7 @@ const folder = (path: string) => path.replace(/\/?$/, "/");
 /**
  * Checks `allowedSecrets`, and returns them as references with wildcards.
  *
- * @param reserved the path of a closed cluster's own secrets
+ * @param reserved the path of a hardened cluster's own secrets
  */
 export function resolveAllowedSecrets(
   path: string,
@@ -68,7 +68,7 @@ export function resolveAllowedSecrets(
   const overlapping = parameterPaths.find((each) => reserved !== undefined && overlaps(each, reserved));
   if (overlapping !== undefined) {
     throw new ConfigurationError(path, {
-      what: `${property}.parameterPaths must not overlap ${reserved}, which has the closed cluster's passwords and the key of its CA`,
+      what: `${property}.parameterPaths must not overlap ${reserved}, which has the hardened cluster's passwords and the key of its CA`,
       got: overlapping,
       fix: "keep the secrets of applications below a separate path, such as /apps",
     });

@@ -73,7 +73,7 @@ export class FrameworkSecrets {
   /**
    * Records the service's `allowedSecrets`, which can be absent. Returns them as references.
    *
-   * @param reserved the path of a closed cluster's own secrets
+   * @param reserved the path of a hardened cluster's own secrets
    */
   public allow(allowedSecrets: AllowedSecrets | undefined, reserved?: string): readonly SecretReference[] {
     this.isUsed = allowedSecrets !== undefined;
@@ -140,7 +140,7 @@ export function shareRole(a: INodes, b: INodes | undefined): boolean {
   return a === b || (profile(a) !== undefined && profile(a) === profile(b));
 }
 
-/** A closed cluster refuses such agents. */
+/** A hardened cluster refuses such agents. */
 function agentsShareRole({ nodes, masters }: SecretHolder): ErrorDetails | undefined {
   const pool = masters._pools.all.find(({ _nodes }) => shareRole(nodes, _nodes));
   return (
@@ -155,7 +155,7 @@ function checkNoClusterKey(scope: Construct, reserved: string | undefined, secre
   const location = locationOf(secret);
   if (reserved !== undefined && location.startsWith(`${reserved}/`) && location.endsWith("key")) {
     throw new ConfigurationError(scope.node.path, {
-      what: "secretEnv must not contain a private key of the closed cluster, because the task could impersonate its machines",
+      what: "secretEnv must not contain a private key of the hardened cluster, because the task could impersonate its machines",
       got: location,
       fix: "use a separate key for the application",
     });

@@ -24,7 +24,7 @@ export const secrets: Check = {
     if (options.allowExpiredKeys) {
       await mirrorSoftware(context);
     }
-    return `created the secrets of a closed cluster${options.allowExpiredKeys ? ", and a mirror of the software" : ""}`;
+    return `created the secrets of a hardened cluster${options.allowExpiredKeys ? ", and a mirror of the software" : ""}`;
   },
 };
 

@@ -273,7 +273,7 @@ describeUnless(missingForVendors(), "with a bucket", () => {
     ]);
   });
 
-  test("check looks for the parameters of each closed cluster with its own provider", async () => {
+  test("check looks for the parameters of each hardened cluster with its own provider", async () => {
     project.synthesize((stack) => {
       const virginia = new AwsProvider(stack, "Virginia", { alias: "virginia", region: "us-east-1" });
       for (const [id, props] of Object.entries({ Eu: {}, Us: { provider: virginia, availabilityZones: ["us-east-1a"] } })) {

@@ -44,7 +44,7 @@ function describeSnapshots(args: readonly string[]): string | undefined {
   });
 }
 
-describe("for a new closed cluster with different names", () => {
+describe("for a new hardened cluster with different names", () => {
   function synthesize(dataVolume?: DataVolumeProps): void {
     cluster.deploy((stack) => {
       const zooKeeper = new ZooKeeperEnsemble(stack, "ZooKeeper", {

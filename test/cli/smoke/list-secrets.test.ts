@@ -4,7 +4,7 @@ import { closedMasters } from "./closed-masters";
 const project = new Project();
 afterAll(() => project.remove());
 
-test("list-secrets prints the names of a closed cluster's parameters", async () => {
+test("list-secrets prints the names of a hardened cluster's parameters", async () => {
   project.synthesize(closedMasters);
   const { status, stdout } = await project.run("list-secrets");
   expect(status).toBe(0);

@@ -27,7 +27,7 @@ function addMetronome(stack: TerraformStack): MesosMasters {
   return masters;
 }
 
-/** A closed cluster with SSH, Marathon, Metronome, and a pool with `scaling`. */
+/** A hardened cluster with SSH, Marathon, Metronome, and a pool with `scaling`. */
 export function closedPlatform(stack: TerraformStack): void {
   withWorkers({}, { masters: { security: ClusterSecurity.closed({ parameters: "/c" }) } })(stack);
   addMetronome(stack);

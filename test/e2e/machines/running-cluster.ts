@@ -34,7 +34,7 @@ export interface RunningClusterProps<Settings> {
   readonly base?: string;
   /** A folder with additional files for the machines' image. */
   readonly image?: string;
-  /** `Cluster` has no credentials, so the start of a closed cluster waits only for its machines. */
+  /** `Cluster` has no credentials, so the start of a hardened cluster waits only for its machines. */
   readonly isClosed?: boolean;
   readonly beforeBoot?: BeforeBoot;
 }

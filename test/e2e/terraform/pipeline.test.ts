@@ -19,7 +19,7 @@ import { Terraform } from "../../support/terraform/terraform";
 
 type Blocks = Record<string, Record<string, Record<string, unknown>>>;
 
-/** A closed cluster with each type of resource, and with the guide's backend. */
+/** A hardened cluster with each type of resource, and with the guide's backend. */
 function platformJson(): { resource: Blocks; data: Blocks } {
   const stack = newStack("platform");
   new S3Backend(stack, { bucket: STATE_BUCKET, key: STATE_KEY, region: "eu-west-1", encrypt: true });

@@ -13,7 +13,7 @@ import { newCertificate } from "../../support/keys/certificate";
 const APPS = [{ id: "/web", container: { volumes: [{ hostPath: "/srv" }] } }, { id: "/plain" }];
 
 /**
- * Starts the Marathon of a closed cluster, and writes the files that it has on a master's machine. Its framework ID is `m`.
+ * Starts the Marathon of a hardened cluster, and writes the files that it has on a master's machine. Its framework ID is `m`.
  *
  * @param files the folder of `runLocally()`
  * @param overrides documents by their path. By default, no application has a persistent volume

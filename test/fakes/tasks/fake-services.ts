@@ -8,7 +8,7 @@ import { FakeTask, firstTaskId, FRAMEWORK, readFile, runFolder } from "./fake-ta
 export const DOMAIN = "mesos.example.internal";
 export const POOL_DOMAIN = "eu-west-1.compute.internal";
 
-/** The logins of a closed cluster. */
+/** The logins of a hardened cluster. */
 export const LOGINS = {
   master: "terraform:operator-secret",
   agent: "agents-http:agent-secret",

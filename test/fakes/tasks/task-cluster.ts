@@ -197,7 +197,7 @@ export class TaskCluster {
     this.services?.stop();
   }
 
-  /** Writes the files of a closed cluster's machines. Returns the server's certificate. */
+  /** Writes the files of a hardened cluster's machines. Returns the server's certificate. */
   private writeSecrets(): https.ServerOptions {
     const { certificate: cert, privateKey: key } = newCertificate([`*.${DOMAIN}`, `*.${POOL_DOMAIN}`]);
     const write = (path: string | undefined, content: string) => {

@@ -146,7 +146,7 @@ describe("permission", () => {
     expect(() => marathonWithAccess(undefined, { allowedSecrets: given })).toThrow(message);
   });
 
-  test("never covers the secrets of a closed cluster", () => {
+  test("never covers the secrets of a hardened cluster", () => {
     for (const path of ["/prod", "/prod/mesos/", "/prod/mesos/tls"]) {
       expect(() => closed({ parameterPaths: [path] })).toThrow("must not overlap /prod/mesos");
     }

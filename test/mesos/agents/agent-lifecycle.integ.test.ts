@@ -40,7 +40,7 @@ test("the machines' role allows exactly the calls of the program", () => {
   expect(called.map(([, name, isMetric]) => `${isMetric ? "cloudwatch" : "autoscaling"}:${name}`).sort()).toEqual(allowed.sort());
 });
 
-test("in a closed cluster, it verifies its agent and has only the agent's own login", () => {
+test("in a hardened cluster, it verifies its agent and has only the agent's own login", () => {
   const pool = scalingPool({ port: 6000, workDir: "/data/agent", maxGracePeriod: Duration.minutes(2) }, CLOSED);
   expect(JSON.parse(fileOf(pool, LIFECYCLE_SETTINGS) ?? "")).toMatchObject({
     unit: "mesos-agent.service",

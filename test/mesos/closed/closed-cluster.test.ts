@@ -312,7 +312,7 @@ test.each<[string, (made: ReturnType<typeof cluster>) => unknown]>([
   ["authentication.frameworks must be true", () => cluster({ authentication: { frameworks: false } })],
   ["must have its own principal", () => cluster({ authentication: { agents: { principal: "admin", secret } } })],
   [
-    "[test/P] a closed cluster requires dedicated machines for agents",
+    "[test/P] a hardened cluster requires dedicated machines for agents",
     ({ stack, zooKeeper, masters }) => new MesosAgentPool(stack, "P", { masters, nodes: zooKeeper.nodes }),
   ],
   [
@@ -320,7 +320,7 @@ test.each<[string, (made: ReturnType<typeof cluster>) => unknown]>([
     ({ stack, masters }) => new MesosAgentPool(stack, "P", { masters, nodes: masters.nodes }),
   ],
   [
-    "[test/Marathon] a closed cluster requires dedicated machines for agents",
+    "[test/Marathon] a hardened cluster requires dedicated machines for agents",
     ({ stack, network, masters, marathon }) =>
       marathon({ nodes: new MesosAgentPool(stack, "P", { masters, nodes: new NodeGroup(stack, "N", { network }) }).nodes }),
   ],
@@ -332,7 +332,7 @@ test.each<[string, (made: ReturnType<typeof cluster>) => unknown]>([
     ],
   ],
   [
-    "operatingSystem of a closed cluster must be",
+    "operatingSystem of a hardened cluster must be",
     ({ stack, masters }) =>
       new MesosAgentPool(stack, "P", {
         masters,
@@ -345,9 +345,9 @@ test.each<[string, (made: ReturnType<typeof cluster>) => unknown]>([
     "backupLocation in S3 requires dedicated machines",
     ({ marathon }) => marathon({ options: { backupLocation: "s3://bucket/key" } }),
   ],
-  ["readOnlyPort requires a closed cluster", () => cluster({ security: undefined }).marathon({ readOnlyPort: 8000 })],
+  ["readOnlyPort requires a hardened cluster", () => cluster({ security: undefined }).marathon({ readOnlyPort: 8000 })],
   [
-    "pods cannot run in a closed cluster",
+    "pods cannot run in a hardened cluster",
     ({ stack, marathon }) => new MarathonPod(stack, "P", { marathon: marathon(), definition: { id: "/p" } }),
   ],
   [

@@ -5,7 +5,7 @@ import { newNetwork, warnings } from "../../support/cluster";
 
 type Environment = AwsProviderConfig & { readonly parameters?: string };
 
-/** The warnings of two stacks of one app, each with a closed cluster. */
+/** The warnings of two stacks of one app, each with a hardened cluster. */
 function sharing(...environments: [Environment, Environment]): string[] {
   const app = Testing.app();
   const all = environments.map(({ parameters = "/mesos", ...settings }, index) => {

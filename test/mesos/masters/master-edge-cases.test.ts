@@ -25,7 +25,7 @@ rejects("a wrong port", { port: 0 });
 rejects("a relative logDir", { logDir: "logs" });
 rejects("a relative workDir", { workDir: "work" });
 rejects("a wrong taskUser", { taskUser: "a b" });
-rejects("a different authorizer in a closed cluster", {
+rejects("a different authorizer in a hardened cluster", {
   security: ClusterSecurity.closed({ parameters: "/mesos" }),
   flags: { authorizers: "custom" },
 });

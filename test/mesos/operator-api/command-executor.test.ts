@@ -74,7 +74,7 @@ describe("commands get the grace period of a drain, and a token for later authen
   });
 });
 
-test("commands of a closed cluster get the grace period, but no token", () => {
+test("commands of a hardened cluster get the grace period, but no token", () => {
   const security = ClusterSecurity.closed({ parameters });
   expect(executorsOf({ masters: { security } })).toMatchObject({ http: true, key: undefined, createsKey: false });
 });

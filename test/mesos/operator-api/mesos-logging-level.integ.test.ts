@@ -40,7 +40,7 @@ test.each(PYTHONS)("sets the level of every daemon, and prints the old one (%s)"
   expect(mesos.changes).toEqual(["POST /logging/toggle?level=2&duration=15mins", "POST /logging/toggle?level=2&duration=15mins"]);
 });
 
-test.each(PYTHONS)("logs in to agents of a closed cluster with their own credential (%s)", async (python) => {
+test.each(PYTHONS)("logs in to agents of a hardened cluster with their own credential (%s)", async (python) => {
   const credentials = { principal: "terraform", secret: "t", agents: { principal: "agents-http", secret: "a" } };
   const masters = { operator: savedFile("operator.json", JSON.stringify(credentials)) };
   mesos.login = "agents-http:a";

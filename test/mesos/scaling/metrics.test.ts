@@ -49,7 +49,7 @@ test("sends metrics to CloudWatch by pool instead of by host name", () => {
   ).toEqual(["Mesos", "MesosAgents"]);
 });
 
-test("asks the agent of a closed cluster by a name that its certificate covers", () => {
+test("asks the agent of a hardened cluster by a name that its certificate covers", () => {
   const stack = withMetrics({ security: ClusterSecurity.closed({ parameters: "/cluster" }) });
   const secrets = SynthesizedCluster.fromStack(stack).machine("workers").file("/etc/mesos-constructs/secrets.json").content;
   expect(secrets).toContain("@${hostname}.eu-west-1.compute.internal:5051");

@@ -50,7 +50,7 @@ test.each<[string, boolean, object]>([
   ["a bridge", false, { container: { docker: image() }, networks: [MarathonNetwork.bridge()] }],
   ["a user as a parameter", false, { container: { docker: image({ user: "1000" }) } }],
   ["no image", false, { cmd: "sleep infinity" }],
-])("an application with %s gets a warning in a closed cluster: %s", (_, expected, options) => {
+])("an application with %s gets a warning in a hardened cluster: %s", (_, expected, options) => {
   expect(bypasses(options)).toBe(expected);
 });
 

@@ -58,26 +58,26 @@ function pool(props: Partial<MesosAgentPoolProps>, ofMasters: Partial<MesosMaste
 }
 
 describe("taskMetadata", () => {
-  test("adds no firewall by default, with ALLOWED, or before a closed cluster is enforced", () => {
+  test("adds no firewall by default, with ALLOWED, or before a hardened cluster is enforced", () => {
     expect([pool({}, STRICT).rules, pool({}, CLOSING).rules]).toEqual([undefined, undefined]);
     expect(pool(ALLOWED, STRICT).machine).toEqual(pool({}, STRICT).machine);
   });
 
-  test("blocks only the metadata service outside a closed cluster", () => {
+  test("blocks only the metadata service outside a hardened cluster", () => {
     const { rules, gaps } = pool(BLOCKED, STRICT);
     expect(rules).toContain(METADATA);
     expect(rules).not.toContain("2182");
     expect(gaps).toEqual([expect.stringContaining("their executor's token")]);
   });
 
-  test("blocks the metadata service and an imported ensemble's port in a closed cluster", () => {
+  test("blocks the metadata service and an imported ensemble's port in a hardened cluster", () => {
     const { rules, gaps } = pool({});
     expect(gaps).toEqual([]);
     expect(rules).toContain(METADATA);
     expect(rules).toMatch(ZOOKEEPER);
   });
 
-  test("still blocks ZooKeeper and the masters in a closed cluster with ALLOWED", () => {
+  test("still blocks ZooKeeper and the masters in a hardened cluster with ALLOWED", () => {
     const { rules } = pool(ALLOWED);
     expect(rules).not.toContain("169.254");
     expect(rules).toMatch(/daddr .* tcp dport 5050 skuid != 0 reject/);

@@ -62,7 +62,7 @@ test.each([
     { flags: { imageProviders: ["DOCKER"], isolation: ["cgroups/cpu", "cgroups/mem", "filesystem/linux", "docker/runtime"] } },
     ["/var/cache/mesos/store/docker", "/var/cache/mesos/fetch"],
   ],
-])("agents of a closed cluster with %j keep their caches out of /tmp", (props, directories) => {
+])("agents of a hardened cluster with %j keep their caches out of /tmp", (props, directories) => {
   const stack = newStack();
   const zooKeeper = new ZooKeeperEnsemble(stack, "ZooKeeper", { network: newNetwork(stack), size: 1 });
   const security = ClusterSecurity.closed({ parameters: "/c" });

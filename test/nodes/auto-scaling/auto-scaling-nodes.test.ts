@@ -183,7 +183,7 @@ describe("the step that replaces machines", () => {
   });
 });
 
-describe("in a closed cluster", () => {
+describe("in a hardened cluster", () => {
   const closed = () => pool({}, { security: ClusterSecurity.closed({ parameters: "/mesos" }) });
 
   test("all pools of a network share its wildcard PTR records", () => {

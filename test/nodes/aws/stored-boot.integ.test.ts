@@ -49,7 +49,7 @@ const COMPANY = { proxy: { url: "http://10.0.0.9:3128" }, caCertificates: tenAut
 
 const sha256 = (text: string) => createHash("sha256").update(text).digest("hex");
 
-/** All seven constructs on one group of machines, and a spot pool. A closed cluster keeps agents and Metronome apart. */
+/** All seven constructs on one group of machines, and a spot pool. A hardened cluster keeps agents and Metronome apart. */
 function largestStack(isClosed: boolean) {
   const stack = newStack();
   new MachineDefaults(stack, "Defaults", { access: MachineAccess.systemsManager(), ...COMPANY });

@@ -29,7 +29,7 @@ function verifies(certificate: string, authority: string): boolean {
   return verdict;
 }
 
-/** The machines of a closed cluster that do not trust the first master, or that it does not trust. */
+/** The machines of a hardened cluster that do not trust the first master, or that it does not trust. */
 function lockedOut(cluster: FakeCluster): string[] {
   const { secrets, machines } = cluster;
   const master = machines.find(({ manifest }) => manifest.kind === "group") as FakeMachine;

@@ -88,7 +88,7 @@ export function plannedInstances(stack: TerraformStack): Ec2Instance[] {
 
 export interface PrometheusSetup {
   readonly instances: readonly Ec2Instance[];
-  /** The certificate of a closed cluster's authority. */
+  /** The certificate of a hardened cluster's authority. */
   readonly authority?: string;
   /** The words that start a program in the network namespace of Prometheus. */
   readonly enter?: readonly string[];

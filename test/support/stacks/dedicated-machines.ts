@@ -15,7 +15,7 @@ import {
 } from "../../../lib";
 
 /**
- * A closed cluster of 15 machines without `access`, in which no two services share a machine. The benchmark of synthesis measures
+ * A hardened cluster of 15 machines without `access`, in which no two services share a machine. The benchmark of synthesis measures
  * it, so a change makes its figures incomparable.
  */
 export class DedicatedMachines extends TerraformStack {

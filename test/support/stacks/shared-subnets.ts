@@ -35,7 +35,7 @@ class ReverseZone extends TerraformStack {
   }
 }
 
-/** A closed cluster in the shared subnets. It reads no other stack's state, so it could also be in its own app. */
+/** A hardened cluster in the shared subnets. It reads no other stack's state, so it could also be in its own app. */
 class Cluster extends TerraformStack {
   public constructor(scope: Construct, name: "staging" | "production") {
     super(scope, name);

@@ -41,7 +41,7 @@ export async function addPostgresPackages(folder: string): Promise<void> {
   readdirSync(packages).forEach((name) => copyFileSync(join(packages, name), join(folder, name)));
 }
 
-/** The applications of examples/database in the smallest closed cluster: one agent, and one machine for everything else. */
+/** The applications of examples/database in the smallest hardened cluster: one agent, and one machine for everything else. */
 export const databaseStack =
   ({ vendor, dcosInstallerUrl, traefik: download }: Sources) =>
   ({ rack }: Settings, { publicKey, access }: SshAccess): TerraformStack => {

@@ -38,7 +38,7 @@ export const CLOSED = SMALLEST.replace(
   'cluster: "my-cluster", security: mesos.ClusterSecurity.closed({ parameters: "/my-cluster" })',
 ).replace('"Agents", { nodes,', '"Agents", { size: 1,');
 
-/** A closed cluster with all seven constructs. Its agents, Traefik, and Jenkins have dedicated machines. */
+/** A hardened cluster with all seven constructs. Its agents, Traefik, and Jenkins have dedicated machines. */
 export const ALL_SEVEN = CLOSED.replace(
   /^new mesos.MesosAgentPool[^]*/m,
   `new mesos.MesosAgentPool(stack, "Agents", { masters, size: 2 });

@@ -16,7 +16,7 @@ const TEST_TIMEOUT = 1_800_000;
 
 describeWithTerraform("a real Jenkins", () => {
   describeMachines("in an open cluster", () => describeJenkins(false));
-  describeMachines("in a closed cluster", () => describeJenkins(true));
+  describeMachines("in a hardened cluster", () => describeJenkins(true));
 });
 
 function describeJenkins(isClosed: boolean): void {

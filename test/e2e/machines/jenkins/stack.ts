@@ -55,7 +55,7 @@ export function realJenkins(fakes: FakeDownloads, folder = process.env.JENKINS_F
   };
 }
 
-/** A closed cluster has three voters and two agents, and an open one has one of each. Only the closed one's Jenkins has TLS and a team's file. */
+/** A hardened cluster has three voters and two agents, and an open one has one of each. Only the closed one's Jenkins has TLS and a team's file. */
 export const jenkinsStack =
   (isClosed: boolean, vendor: VendorRepository, files: ReturnType<typeof realJenkins>) =>
   (_: unknown, { publicKey, access }: SshAccess): TerraformStack => {

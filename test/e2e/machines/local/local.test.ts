@@ -94,7 +94,7 @@ describeMachines("mesos-constructs local with a company's unchanged project", ()
     }
   });
 
-  test("serves the web UI of a closed cluster, and an application", async () => {
+  test("serves the web UI of a hardened cluster, and an application", async () => {
     const [, login] = /^UI of mesos +(http\S+)/m.exec(overview) ?? [];
     expect(curl("-b", "", login, `${new URL(login).origin}/master/state`)).toContain("activated_slaves");
     const task = "-E MARATHON_APP_ID=/shop/web -E HOST=0.0.0.0 -E PORTS=31000 python3 -m http.server -d /etc 31000";

@@ -7,7 +7,7 @@ import { RunningCluster } from "../running-cluster";
 const PRINT_DIGEST = 'printf %s "$PASSWORD" | sha256sum | cut -c -64';
 
 /**
- * Uses `shell`, `logs --follow`, `ui`, and `run` on a closed cluster, and leaves its applications as they were.
+ * Uses `shell`, `logs --follow`, `ui`, and `run` on a hardened cluster, and leaves its applications as they were.
  *
  * @param application runs `web-server.py`, with a variable `PASSWORD` that has this SHA-256 digest
  */

@@ -7,7 +7,7 @@ import { DOMAIN } from "../security/closed-cluster";
 export const QUOTA_ROLE = "analytics";
 export const QUOTA_CPUS = 4;
 
-/** What a closed cluster has deployed. */
+/** What a hardened cluster has deployed. */
 export interface DriftScenario {
   readonly operator: Operator;
   /** A machine with a master, Marathon, and Metronome. */

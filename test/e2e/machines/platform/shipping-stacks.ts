@@ -71,7 +71,7 @@ function simulatedFrameworks(fakes: FakeDownloads) {
 }
 
 /**
- * A closed cluster: one machine with ZooKeeper, the master, Marathon, and Metronome, one with Traefik, and two agents.
+ * A hardened cluster: one machine with ZooKeeper, the master, Marathon, and Metronome, one with Traefik, and two agents.
  *
  * @param authority the certificate of the bench's AWS
  */

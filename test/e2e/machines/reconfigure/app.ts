@@ -1,4 +1,4 @@
-/** A closed cluster whose voters `settings.json` names. Marathon needs a DC/OS installer. */
+/** A hardened cluster whose voters `settings.json` names. Marathon needs a DC/OS installer. */
 import { readFileSync } from "fs";
 import { AwsProvider } from "@cdktf/provider-aws/lib/provider";
 import { App, TerraformStack } from "cdktf";

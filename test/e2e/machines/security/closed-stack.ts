@@ -59,7 +59,7 @@ export function downloads(fakes: FakeDownloads) {
   };
 }
 
-/** One machine with all services that a closed cluster lets share one. Metronome, one agent, and a spot pool have their own. */
+/** One machine with all services that a hardened cluster lets share one. Metronome, one agent, and a spot pool have their own. */
 export function closedStack(vendor: VendorRepository, files: ReturnType<typeof downloads>, company: MachineDefaultsProps) {
   const stack = newStack();
   const network = newNetwork(stack, { availabilityZones: ["eu-west-1a"] });

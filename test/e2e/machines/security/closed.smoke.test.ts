@@ -29,7 +29,7 @@ function addSystemsManager(image: string): void {
   symlinkSync("../amazon-ssm-agent.service", join(units, "multi-user.target.wants/amazon-ssm-agent.service"));
 }
 
-describeMachines("a new closed cluster whose only way out is a proxy", describeCluster);
+describeMachines("a new hardened cluster whose only way out is a proxy", describeCluster);
 
 function describeCluster(): void {
   const fakes = new FakeDownloads();

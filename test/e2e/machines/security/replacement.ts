@@ -10,7 +10,7 @@ import { hostKey, RunningCluster, SshAccess } from "../running-cluster";
 import { writeToZooKeeper } from "../watchers";
 
 export interface ReplacementProps extends Pick<ReplacementHooks, "afterPowerOn"> {
-  /** A closed cluster with ZooKeeper and masters on node-1 to node-3, and one agent. */
+  /** A hardened cluster with ZooKeeper and masters on node-1 to node-3, and one agent. */
   readonly running: RunningCluster<never>;
   /** Its stack with a different image. */
   readonly withImage: (image: string, access: SshAccess) => TerraformStack;

@@ -6,7 +6,7 @@ import { RunningCluster } from "../running-cluster";
 import { AUTHORITY, DOMAIN, startTask } from "./closed-cluster";
 
 export interface RotationProps {
-  /** A closed cluster with the prefix /c, ZooKeeper and masters on node-1 to node-3, and one agent. */
+  /** A hardened cluster with the prefix /c, ZooKeeper and masters on node-1 to node-3, and one agent. */
   readonly running: RunningCluster<never>;
   /** The values that the cluster started with. */
   readonly parameters: Readonly<Record<string, string>>;

@@ -58,7 +58,7 @@ import { packTelegraf } from "./real-telegraf";
 
 const CLUSTER = "production";
 
-/** A closed cluster with one machine of each kind: a voter with Marathon, a Traefik, and an agent with `scaling`. */
+/** A hardened cluster with one machine of each kind: a voter with Marathon, a Traefik, and an agent with `scaling`. */
 function monitoredStack(vendor: VendorRepository, dcosInstallerUrl: string, traefik: Download) {
   const stack = newStack();
   const network = newNetwork(stack, { availabilityZones: ["eu-west-1a"] });

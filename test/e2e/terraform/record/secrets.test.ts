@@ -15,7 +15,7 @@ function program(edit: Partial<MesosMastersProps>): TerraformStack {
   return stack;
 }
 
-describeWithAws("the record of a closed cluster", (aws) => {
+describeWithAws("the record of a hardened cluster", (aws) => {
   let stack: DeployedStack<MesosMastersProps>;
   beforeAll(async () => {
     stack = new DeployedStack(aws(), program);

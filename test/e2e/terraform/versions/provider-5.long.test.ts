@@ -18,7 +18,7 @@ const PROGRAM = `const { App } = require("cdktf");
   new DedicatedMachines(app, "production");
   app.synth();`;
 
-describeWithAws("a closed cluster with AWS provider 5", (aws) => {
+describeWithAws("a hardened cluster with AWS provider 5", (aws) => {
   let folder: string;
   let terraform: Terraform;
 

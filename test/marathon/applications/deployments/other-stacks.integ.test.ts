@@ -241,10 +241,10 @@ describe("an imported service", () => {
     expect(() => stack.runAllValidations()).toThrow("requires the number of values");
   });
 
-  test("refuses pods in a closed cluster", () => {
+  test("refuses pods in a hardened cluster", () => {
     const closed = deploymentTarget.replace('"isClosed":false', '"isClosed":true');
     const { stack, marathon } = imported({ access: SSH, deploymentTarget: closed });
-    expect(() => new MarathonPod(stack, "Pod", { marathon, definition: POD })).toThrow("pods cannot run in a closed cluster");
+    expect(() => new MarathonPod(stack, "Pod", { marathon, definition: POD })).toThrow("pods cannot run in a hardened cluster");
   });
 
   test.each([
