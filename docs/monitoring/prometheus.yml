@@ -11,7 +11,7 @@ scrape_configs:
   - job_name: mesos
     scrape_interval: 30s
 
-    # For closed clusters, remove the comment marks. The file has the certificate of each cluster's authority.
+    # For hardened clusters, remove the comment marks. The file has the certificate of each cluster's authority.
     # tls_config:
     #   ca_file: mesos-authorities.pem
 
@@ -56,7 +56,7 @@ scrape_configs:
         regex: http:(\d+);(.+)
         replacement: $2:$1
         target_label: __address__
-      # The certificates of a closed cluster contain names, and no addresses. In a pool with `scaling`, they contain EC2's names.
+      # The certificates of a hardened cluster contain names, and no addresses. In a pool with `scaling`, they contain EC2's names.
       - source_labels: [__meta_ec2_tag_mesos_constructs_metrics, __meta_ec2_tag_Name]
         regex: https:(\d+);(.+)
         replacement: $2:$1

@@ -33,6 +33,9 @@ export interface FrameworkOptions extends MachineOptions, DaemonProcessProps, Ad
    * Whether to hide the variables of tasks from the framework's log and from Traefik, even while no task has a secret. Adding the first
    * `secretEnv`, or removing the last one, then restarts no service. This grants no access to secrets.
    *
+   * If variables are hidden, the log cuts off each message at its first variable.
+   * A debug level then applies only to the framework's own loggers.
+   *
    * @default - true in a `MesosCluster`, except for a Marathon whose Traefik has a `template`. Otherwise false, which
    * hides variables only with `secretEnv` or `allowedSecrets`
    */
@@ -111,7 +114,7 @@ export interface FrameworkOptions extends MachineOptions, DaemonProcessProps, Ad
   readonly javaOpts?: string[];
 
   /**
-   * Port of libprocess, which masters and agents connect to (`LIBPROCESS_PORT`). In a closed cluster, only masters can.
+   * Port of libprocess, which masters and agents connect to (`LIBPROCESS_PORT`). In a hardened cluster, only masters can.
    *
    * @default - a port that no other service of this library uses: 9090 for Marathon, 9091 for Metronome
    */
