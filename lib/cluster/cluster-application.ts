@@ -29,6 +29,9 @@ export interface ClusterApplicationOptions extends MarathonApplicationSettings, 
   /**
    * Whether each new instance pulls `image`, even if its agent has it. This is short for `container.docker.forcePullImage`.
    *
+   * The default spares an application with a writable volume, because a restart could upgrade its database. It also ignores a tag
+   * that is known only after apply.
+   *
    * @default - in both forms, true with the tag `latest` or without a tag, unless the application has a writable volume
    */
   readonly forcePullImage?: boolean;

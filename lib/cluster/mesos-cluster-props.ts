@@ -130,7 +130,7 @@ export interface MesosClusterProps {
   readonly metronome?: MetronomeServiceOptions;
 
   /**
-   * Options of Traefik, such as `publicHttps`.
+   * Options of Traefik, such as `publicHttps`. If the cluster creates its VPC, `clientCidrs` defaults to that whole VPC.
    *
    * @default - Traefik 2.11 on two machines, behind an internal load balancer
    */

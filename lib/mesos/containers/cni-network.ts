@@ -96,6 +96,8 @@ export class CniNetwork {
   /**
    * A network from an existing configuration file, with the checks of `CniNetwork.of` and `CniNetwork.portMapper`.
    *
+   * On AWS, give it the name server `169.254.169.253`, which knows the names of the cluster.
+   *
    * @param file path of a JSON file on the computer that synthesizes the stack
    */
   public static fromFile(file: string): CniNetwork {
