@@ -4,6 +4,9 @@ import { cdkFor, CDKTN_NODE, MACHINES_OUTPUT } from "../../scaffold/scaffold";
 import { columns } from "../../terminal/output";
 import { Choices, MONTHLY_DOLLARS } from "./choices";
 
+/** The project has the manual only inside the library's package. */
+const PACKAGE = "node_modules/mesos-constructs";
+
 const COMMANDS = [
   ["npm test", "compare the cluster with its snapshot"],
   ["npm run synth", "write the Terraform stack into cdktf.out"],
@@ -54,7 +57,7 @@ function clusterSteps({ name, region, trial }: Choices, nodeVersion: string): st
   const cost = trial
     ? `On AWS, this trial size costs about ${MONTHLY_DOLLARS.trial} US dollars a month, plus traffic and monitoring.\n` +
       "For production, set trial to false in main.ts before you deploy.\n" +
-      "To grow a trial that is already deployed, see docs/production.md#grow-a-trial."
+      `To grow a trial that is already deployed, see ${PACKAGE}/docs/production.md#grow-a-trial.`
     : `On AWS, this production size costs about ${MONTHLY_DOLLARS.production} US dollars a month, plus traffic and monitoring.\n` +
       `To start with about ${MONTHLY_DOLLARS.trial}, set trial to true in main.ts before you deploy.`;
 
@@ -80,12 +83,12 @@ function expiredKey(now: Date): string {
 
 The last known signing key of the Mesos packages expired on ${keyExpires}. Unless the vendor has renewed it,
 your deployment will stop before it creates a machine. To find out, synthesize the stack, and run ${LAUNCHER} check.
-If the key is still expired, install from a mirror: docs/software.md#if-a-vendors-key-has-expired`;
+If the key is still expired, install from a mirror: ${PACKAGE}/docs/software.md#if-a-vendors-key-has-expired`;
 }
 
 function installedCdk(nodeVersion: string): string {
   return cdkFor(nodeVersion) === "cdktn"
     ? "The scripts use cdktn, the command of CDK Terrain, which is installed in the project."
     : `The scripts use cdktf, because its successor cdktn needs Node.js ${CDKTN_NODE}, and you have ${nodeVersion}.\n` +
-        "Before you upgrade Node.js, see docs/upgrading.md#move-to-cdk-terrain.";
+        `Before you upgrade Node.js, see ${PACKAGE}/docs/upgrading.md#move-to-cdk-terrain.`;
 }
