@@ -13,10 +13,19 @@ import functools
 import time
 from typing import Dict, List, Optional, Set
 
-from programs.api.draining.agents import Registration, agents_named, drain_state, has_tasks, is_disconnected, send_drain
+from programs.api.draining.absent_agents import AbsentAgents
+from programs.api.draining.agents import (
+    Registration,
+    agents_named,
+    drain_state,
+    has_tasks,
+    is_disconnected,
+    list_agents,
+    send_drain,
+)
 from programs.api.aliases import Change, Json
 from programs.api.masters.claiming_client import ClaimingClient
-from programs.api.draining.ended_tasks import can_differ, last_updates, record_update, restart_reasons
+from programs.api.draining.ended_tasks import can_differ, last_updates, record_update, rejects_tokens, restart_reasons
 from programs.api.draining.held_agents import begin_update, confirm_drains
 from programs.api.draining.job_runs import JobGrace, JobsRunning, job_runs, wait_for_jobs
 from programs.api.masters.mesos_client import RetryableError, agent_address, listing, used_resources
@@ -49,6 +58,7 @@ class Drain(object):
         self.holds = self.params.get("held", False)
         self.updates = last_updates(self.params, hostnames)
         self.registration = Registration()
+        self.absent = AbsentAgents(mesos)
         self.jobs = JobGrace(self.params["grace"])
         self.paused = PausedAgents(mesos, hostnames)
         # These three are by agent ID.
@@ -67,7 +77,7 @@ class Drain(object):
         forget_accepted(self.mesos)
         with self.paused.resumed_at_the_end():
             wait_for_jobs(lambda: wait_for_applications(self.mesos, attempt, lambda: len(self.admitted)))
-        record_update(self.restarts, self.hostnames, False)
+        record_update(self.params, self.hostnames, False)
         if self.holds:
             confirm_drains(list(self.held.values()))
             wait_for_applications(self.mesos, lambda: check_recovery(self.mesos, self.hostnames, []))
@@ -81,7 +91,7 @@ class Drain(object):
 
     def _plan(self):
         # type: () -> List[Change]
-        listed = self.mesos.call_leader("GET", "/slaves")
+        listed = list_agents(self.mesos)
         known, missing = self.paused.recognize(agents_named(self.hostnames, listed["slaves"])), listed.get("recovered_slaves", [])
         if not self.holds:
             begin_update(self.hostnames, known)
@@ -89,8 +99,7 @@ class Drain(object):
         silent = [agent for agent in known if is_disconnected(agent)] if "identity" in self.params else []
         if not missing and not silent:
             self.registration = Registration()
-        awaited = agents_named(self.hostnames, missing) + [agent for agent in silent if used_resources(agent)]
-        self.registration.wait_for([each for each in awaited if self._may_change(each, "identity", "docker")])
+        self._wait_for_absent(agents_named(self.hostnames, missing) + [agent for agent in silent if used_resources(agent)], known)
         frameworks = self._find_reasons([agent for agent in known if agent not in silent])
         changing = [agent for agent in known if self.reasons.get(agent["id"])]
         if self._needs_claim(known, changing) and self.mesos.claim_drain(self.hostnames):
@@ -118,6 +127,19 @@ class Drain(object):
             advice = "Draining %s would stop the last healthy instances; if no other agent can run new ones, lower batchSize. "
             raise Recovering(holding, advice % held)
         return changes
+
+    def _wait_for_absent(self, absent, known):
+        # type: (List[Json], List[Json]) -> None
+        # The old ID of a replaced machine stays in the list for some minutes.
+        replaced = {agent["hostname"] for agent in known if not is_disconnected(agent)}
+        absent = [agent for agent in absent if agent["hostname"] not in replaced]
+        changing = [agent for agent in absent if self._may_end_all_tasks(agent)]
+        restarting = [agent for agent in absent if agent not in changing and self._may_change(agent, "agent")]
+        self.absent.wait_for(self.registration, changing, restarting)
+
+    def _may_end_all_tasks(self, agent):
+        # type: (Json) -> bool
+        return self._may_change(agent, "identity", "docker") or rejects_tokens(self.updates[agent["hostname"]], self.restarts)
 
     def _needs_claim(self, known, changing):
         # type: (List[Json], List[Json]) -> bool

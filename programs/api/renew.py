@@ -11,7 +11,7 @@ gone.
 import sys
 from typing import List
 
-from programs.api.draining.agents import Registration
+from programs.api.draining.agents import Registration, list_agents
 from programs.api.aliases import Json
 from programs.api.masters.claiming_client import ClaimingClient
 from programs.api.masters.mesos_client import agent_address, used_resources
@@ -52,7 +52,7 @@ class Renewal(object):
 
     def _recovered_agents(self):
         # type: () -> List[Json]
-        listed = self.mesos.call_leader("GET", "/slaves")
+        listed = list_agents(self.mesos)
         # The master knows only the tasks of registered agents.
         self.registration.wait_for(listed.get("recovered_slaves", []))
         # Agents of a failed batch keep running. The last call also waits for the applications that an earlier change broke.

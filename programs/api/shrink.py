@@ -7,7 +7,7 @@ import functools
 import sys
 from typing import Callable, List
 
-from programs.api.draining.agents import Registration, agents_named, drain_state, reactivation
+from programs.api.draining.agents import Registration, agents_named, drain_state, list_agents, reactivation
 from programs.api.aliases import Json
 from programs.api.masters.claiming_client import ClaimingClient
 from programs.api.drain import Drain
@@ -52,7 +52,7 @@ def registered_agents(mesos, registration):
     # type: (MesosClient, Registration) -> List[Json]
     def attempt():
         # type: () -> List[Json]
-        listed = mesos.call_leader("GET", "/slaves")
+        listed = list_agents(mesos)
         # The master knows only the addresses and the tasks of registered agents.
         registration.wait_for(listed.get("recovered_slaves", []))
         return listed["slaves"]

@@ -89,7 +89,7 @@ class Undrain(object):
     def run(self):
         # type: () -> None
         mesos = self.mesos
-        record_update(mesos.params.get("restarts"), self.hostnames, True)
+        record_update(mesos.params, self.hostnames, True)
         forget_accepted(mesos)
         reconcile(mesos, self._plan, lock_file=None if mesos.params["drains"] else schedule_lock())
         end_update(self.known)

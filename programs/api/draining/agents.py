@@ -35,6 +35,13 @@ class Registration(object):
             raise RetryableError("%s has not registered with the leading master yet" % names)
 
 
+def list_agents(mesos):
+    # type: (MesosClient) -> Json
+    """A leader that has restarted since the last call lists no agents until it has recovered its registry. Only the first call says so."""
+    mesos.call_leader("POST", "/api/v1", {"type": "GET_HEALTH"})
+    return mesos.call_leader("GET", "/slaves")
+
+
 def agents_named(hostnames, agents):
     # type: (List[str], List[Json]) -> List[Json]
     names = set(hostnames)

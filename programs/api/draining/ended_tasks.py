@@ -1,6 +1,6 @@
 """Finds agents that keep their ID in the next update, but would lose tasks in it.
 
-Masters cannot see the files of an agent. So a file on this master records the input `restarts` for each agent after its
+Masters cannot see the files of an agent. So a shared record has the input `restarts` for each agent after its
 update, and the next update compares with it. `restarts` has these fields:
 
 - `identity`, `agent`, and `docker`: digests of the agent's registration, and of everything that restarts the agent and Docker.
@@ -8,7 +8,7 @@ update, and the next update compares with it. `restarts` has these fields:
 - `executorKey`: the key that signs the tokens of HTTP executors, or "none". It is empty if commands use the old executor
 - `requiredKey`: the key that the tokens must match, or empty if the agent checks no tokens
 
-New agents have no record, and neither have any after an upgrade of the library or on a new master. For them, the input
+New agents have no record, and neither have any after an upgrade of the library. For them, the input
 `firstDocker` is the first value of `docker` that Terraform has seen. The command `rotate` has no `restarts`, and restarts only
 the agent.
 """
@@ -17,8 +17,8 @@ from typing import Dict, List, Optional, Set
 
 from programs.api.aliases import Json
 from programs.api.draining.marathon_tasks import running_tasks
+from programs.api.draining.shared_records import shared_record
 from programs.api.masters.mesos_client import listing
-from programs.api.records import locked_record
 
 UPDATE_RECORD = "/var/lib/mesos-constructs/updated-agents.json"
 # Matches no digest. The update can fail halfway, and then going back restarts the services too.
@@ -29,7 +29,7 @@ def last_updates(params, hostnames):
     # type: (Json, List[str]) -> Dict[str, Json]
     is_first = "firstDocker" in params and params["firstDocker"] == params["restarts"]["docker"]
     unrecorded = {"docker": params["firstDocker"]} if is_first else {}
-    with locked_record(UPDATE_RECORD) as record:
+    with shared_record(params, UPDATE_RECORD) as record:
         return {name: record.get(name, unrecorded) for name in hostnames}
 
 
@@ -37,6 +37,12 @@ def can_differ(before, restarts, field):
     # type: (Json, Optional[Json], str) -> bool
     """Whether the next update can change a field. Without a record, every field can change."""
     return not restarts or before.get(field) != restarts[field]
+
+
+def rejects_tokens(before, restarts):
+    # type: (Json, Optional[Json]) -> bool
+    required = restarts["requiredKey"] if restarts else ""
+    return bool(required and before.get("executorKey") and before["executorKey"] != required)
 
 
 def uses_docker(framework, task):
@@ -60,12 +66,7 @@ def restart_reasons(agents, updates, restarts, frameworks):
         # An agent without Docker tasks can get some before its update, for example from the other agents of its batch.
         if restarts and can_differ(before, restarts, "docker") and before.get("docker", has_docker_tasks):
             reasons[agent["id"]] = "the update %s Docker" % ("restarts" if before else "can restart")
-        elif (
-            restarts
-            and restarts["requiredKey"]
-            and before.get("executorKey")
-            and before["executorKey"] != restarts["requiredKey"]
-        ):
+        elif rejects_tokens(before, restarts):
             reasons[agent["id"]] = "the agent will reject the tokens of running executors"
         elif fragile and can_differ(before, restarts, "agent"):
             reasons[agent["id"]] = "a restart of the agent ends the tasks of frameworks without checkpoints: %s" % listing(
@@ -74,11 +75,12 @@ def restart_reasons(agents, updates, restarts, frameworks):
     return reasons
 
 
-def record_update(restarts, hostnames, is_finished):
-    # type: (Optional[Json], List[str], bool) -> None
+def record_update(params, hostnames, is_finished):
+    # type: (Json, List[str], bool) -> None
+    restarts = params.get("restarts")
     if not restarts:
         return
-    with locked_record(UPDATE_RECORD) as record:
+    with shared_record(params, UPDATE_RECORD) as record:
         for name in hostnames:
             if is_finished:
                 record[name] = restarts

@@ -1,6 +1,6 @@
 """Keeps Marathon's applications available while agents are drained. The input has the time that they get in `healthSeconds`.
 
-Before an agent is drained, a file on this master records each application that has healthy instances there. The entry stays
+Before an agent is drained, a shared record notes each application that has healthy instances there. The entry stays
 until the application has as many healthy instances as before. An entry has these fields:
 
 - `name`, and `wanted`: the number of healthy instances before the drain
@@ -26,7 +26,7 @@ from programs.api.draining.marathon_tasks import Application, applications_in, r
 from programs.api.masters.mesos_client import ApiError, MesosClient, RetryableError, announce, listing
 from programs.api.volumes.persistent_volumes import pinned_applications
 from programs.api.masters.reconcile import SEE_LOG
-from programs.api.records import locked_record
+from programs.api.draining.shared_records import shared_record
 from programs.api.draining.shortfalls import Explanations, Shortfall
 from programs.shared.marathon_health import watch_seconds
 from programs.shared.reminders import pause
@@ -45,7 +45,7 @@ def path_in(key):
 
 def forget_accepted(mesos):
     # type: (MesosClient) -> None
-    with locked_record(RECOVERY_RECORD) as record:
+    with shared_record(mesos.params, RECOVERY_RECORD) as record:
         for key in list(record):
             if path_in(key) in mesos.params.get("accepted", []):
                 del record[key]
@@ -119,7 +119,7 @@ def admit(mesos, candidates, frameworks, group=None, change=None, is_held=False)
     visible = {task["slave_id"] for _, task in running_tasks(frameworks)}
     applications = applications_in(frameworks, settle_time(mesos))
     protected = [key for key in applications if path_in(key) not in mesos.params.get("mayBeDown", [])]
-    with locked_record(RECOVERY_RECORD) as record:
+    with shared_record(mesos.params, RECOVERY_RECORD) as record:
         forget_recovered(record, applications, frameworks)
         entries = {key: record.get(key) or new_entry(applications[key]) for key in protected}
         places = {key: serving(applications[key], entry) for key, entry in entries.items()}
@@ -175,7 +175,7 @@ def check_recovery(mesos, names, active, change=None):
     entries do not count.
     """
     batch = set(names)
-    with locked_record(RECOVERY_RECORD) as record:
+    with shared_record(mesos.params, RECOVERY_RECORD) as record:
         own = {key: entry for key, entry in record.items() if batch.intersection(entry["drained"].values())}
         if not own:
             return

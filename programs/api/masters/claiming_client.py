@@ -14,12 +14,18 @@ from typing import Any, Iterator, List, Optional, Tuple
 
 from programs.api.aliases import Json
 from programs.api.masters.mesos_client import MesosClient, announce, listing
+from programs.shared.daemon_settings import ZooKeeperUrl  # noqa: F401
 from programs.shared.deployment_claim import ClusterBusy, DeploymentClaim, OperationRecord
 from programs.shared.lock_location import ensemble_url
 
 HEALTH_RECORD = "/var/lib/mesos-constructs/health.json"
 LEASE_SECONDS = 180
 RENEW_SECONDS = 30
+
+
+def masters_ensemble(masters):
+    # type: (Json) -> ZooKeeperUrl
+    return ensemble_url([{"kind": "mesos-master", "url": "//localhost:%s" % masters["port"]}], HEALTH_RECORD)
 
 
 class ClaimingClient(MesosClient):
@@ -76,7 +82,7 @@ class ClaimingClient(MesosClient):
         # type: (str, Optional[List[str]]) -> bool
         if self.is_allowed:
             return False
-        url = ensemble_url([{"kind": "mesos-master", "url": self.url("localhost", self.masters["port"], "")}], HEALTH_RECORD)
+        url = masters_ensemble(self.masters)
         # Without ZooKeeper, there is no lock that a command could hold.
         if not url.servers:
             self.is_allowed = True

@@ -35,6 +35,8 @@ export function withVolume(name: string, isUsed = true): Partial<ListedAgent> {
 interface SelfReport {
   flags: Record<string, string>;
   id?: string;
+  /** The frameworks that have executors on it. */
+  frameworks?: object[];
   /** An HTTP status to return instead of 200. */
   refusal?: number;
 }
@@ -73,7 +75,7 @@ export class DrainingMaster {
           selfReport.refusal ?? 200,
           JSON.stringify(
             {
-              "/state": { id: selfReport.id ?? agent.id },
+              "/state": { id: selfReport.id ?? agent.id, frameworks: selfReport.frameworks },
               "/flags": { flags: selfReport.flags },
               "/metrics/snapshot": master.metrics(agent),
             }[url ?? ""],
@@ -106,6 +108,9 @@ export class DrainingMaster {
   public lostScheduleChanges = 0;
   /** How many polls it takes until the agents have registered again after a change of leader. */
   public pollsUntilRegistered = 0;
+
+  /** How many requests it takes until the leader has recovered its registry. Until then, it lists no agents. */
+  public requestsUntilRecovered = 0;
 
   /** Called before each request for the list of agents. */
   public beforeAgentList: () => void | Promise<void> = () => undefined;
@@ -180,13 +185,14 @@ export class DrainingMaster {
     const argument: AgentCall | undefined = call[type.toLowerCase()];
     const agent = this.agents.find(({ id }) => id === argument?.agent_id.value) as ListedAgent;
     const { seconds = 0, nanos = 0 } = argument?.max_grace_period ?? {};
+    const isRecovered = --this.requestsUntilRecovered < 0;
     switch (type) {
       case "GET /redirect":
         return [307, "", { Location: `//127.0.0.1:${this.port}` }];
       case "GET_HEALTH":
-        return [200, '{"healthy":true}'];
+        return isRecovered ? [200, '{"healthy":true}'] : [503, "Master has not finished recovery"];
       case "GET /slaves":
-        return [200, JSON.stringify(await this.slaves())];
+        return [200, JSON.stringify(isRecovered ? await this.slaves() : { slaves: [] })];
       case "GET /state-summary":
         return [200, JSON.stringify({ frameworks: this.frameworks() })];
       case "GET /frameworks": {
@@ -260,7 +266,10 @@ export class DrainingMaster {
     this.agentListRequests++;
     await this.beforeAgentList();
     if (--this.pollsUntilRegistered >= 0) {
-      return { slaves: [], recovered_slaves: this.agents };
+      return {
+        slaves: [],
+        recovered_slaves: this.agents.map((agent) => ({ ...agent, port: this.ports.get(agent.hostname) ?? 1 })),
+      };
     }
     return {
       slaves: this.agents.map((agent) => ({

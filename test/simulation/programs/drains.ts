@@ -2,7 +2,7 @@
 import { HEALTH_SECONDS, hostnameIn } from "../world/machine";
 import { Agent, Application } from "../world/workload";
 import { problemOfMasters } from "./health";
-import { AgentClaim } from "./lock";
+import { AgentClaim, withSharedRecord } from "./lock";
 import { Session } from "./session";
 
 const RECOVERY_RECORD = "recovering-applications.json";
@@ -36,7 +36,8 @@ export function drain(session: Session, input: DrainInput): Promise<void> {
       const agents = agentsNamed(session, names);
       const waiting: string[] = [];
       for (const agent of agents.filter(({ drain }) => drain === undefined || (held && !drain.isHeld))) {
-        const obstacle = agent.drain === undefined ? admit(session, agent) : undefined;
+        const obstacle =
+          agent.drain === undefined ? await withRecovery(session, (record) => admit(session, record, agent)) : undefined;
         if (obstacle === undefined) {
           world.workload.drain(agent, actor, held);
         } else {
@@ -88,9 +89,7 @@ async function withClaim(
   action: (claim: AgentClaim, waitUntil: WaitUntil) => Promise<void>,
 ): Promise<void> {
   const claim = new AgentClaim(session, isCommand);
-  const record = session.readRecord<RecoveryRecord>(RECOVERY_RECORD);
-  accepted.forEach((id) => Reflect.deleteProperty(record, id));
-  session.writeRecord(RECOVERY_RECORD, record);
+  await withRecovery(session, (record) => accepted.forEach((id) => Reflect.deleteProperty(record, id)));
   const waitUntil: WaitUntil = (attempt, seconds) =>
     session.waitUntil(async () => {
       await claim.renew();
@@ -134,20 +133,23 @@ function serving({ world: { workload } }: Session, application: Application, ent
   });
 }
 
-function withoutRecovered(session: Session, record: Partial<RecoveryRecord>): Partial<RecoveryRecord> {
-  const remaining: RecoveryRecord = {};
-  for (const application of session.world.workload.applications) {
-    const entry = record[application.id];
-    if (entry !== undefined && serving(session, application, entry).length < entry.wanted) {
-      remaining[application.id] = entry;
+function withRecovery<Result>(session: Session, change: (record: Partial<RecoveryRecord>) => Result): Promise<Result> {
+  return withSharedRecord<RecoveryRecord, Result>(session, RECOVERY_RECORD, change);
+}
+
+function forgetRecovered(session: Session, record: Partial<RecoveryRecord>): void {
+  for (const [id, entry] of Object.entries(record as RecoveryRecord)) {
+    const application = session.world.workload.applications.find((each) => each.id === id);
+    if (application === undefined || serving(session, application, entry).length >= entry.wanted) {
+      Reflect.deleteProperty(record, id);
     }
   }
-  return remaining;
 }
 
 /** Records the applications that lose instances, or returns why the agent must wait. */
-function admit(session: Session, { machine: { hostname } }: Agent): string | undefined {
-  const record = withoutRecovered(session, session.readRecord<RecoveryRecord>(RECOVERY_RECORD));
+function admit(session: Session, stored: Partial<RecoveryRecord>, { machine: { hostname } }: Agent): string | undefined {
+  const record = { ...stored };
+  forgetRecovered(session, record);
   for (const application of session.world.workload.applications) {
     const { wanted = 0, drained = [], back = [] } = record[application.id] ?? {};
     const places = serving(session, application, record[application.id]);
@@ -162,18 +164,19 @@ function admit(session: Session, { machine: { hostname } }: Agent): string | und
       };
     }
   }
-  session.writeRecord(RECOVERY_RECORD, record);
+  forgetRecovered(session, stored);
+  Object.assign(stored, record);
   return undefined;
 }
 
-function checkRecovery(session: Session, names: string, active: readonly Agent[]): string | undefined {
+function checkRecovery(session: Session, names: string, active: readonly Agent[]): Promise<string | undefined> {
   const hostnames = names.split(" ").map(hostnameIn);
-  const record = session.readRecord<RecoveryRecord>(RECOVERY_RECORD);
-  for (const entry of Object.values(record) as Array<RecoveryRecord[string]>) {
-    entry.back = [...new Set([...entry.back, ...active.map(({ machine }) => machine.hostname)])];
-  }
-  const remaining = withoutRecovered(session, record);
-  session.writeRecord(RECOVERY_RECORD, remaining);
-  const id = Object.keys(remaining).find((key) => remaining[key]?.drained.some((name) => hostnames.includes(name)));
-  return id === undefined ? undefined : `${id} lacks healthy instances; repair it, or add --accept-loss ${id}`;
+  return withRecovery(session, (record) => {
+    for (const entry of Object.values(record) as Array<RecoveryRecord[string]>) {
+      entry.back = [...new Set([...entry.back, ...active.map(({ machine }) => machine.hostname)])];
+    }
+    forgetRecovered(session, record);
+    const id = Object.keys(record).find((key) => record[key]?.drained.some((name) => hostnames.includes(name)));
+    return id === undefined ? undefined : `${id} lacks healthy instances; repair it, or add --accept-loss ${id}`;
+  });
 }

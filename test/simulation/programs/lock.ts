@@ -50,7 +50,7 @@ export async function exchangeRecord(
   }
   const { text = "{}", version = -1, modified = clock.now } = znodes.get(LOCK) ?? {};
   const claims = [...znodes]
-    .filter(([path]) => path !== LOCK)
+    .filter(([path]) => path.startsWith(`${LOCK}/claim-`))
     .map(([, claim]) => ({ ...JSON.parse(claim.text), age: clock.now - claim.modified }))
     .filter(({ age, seconds }) => age < seconds)
     .map(({ host, what, since }) => ({ host, what, since }));
@@ -59,6 +59,31 @@ export async function exchangeRecord(
     return { version: version + 1, age: 0, isWritten: true, claims };
   }
   return { version, age: Math.floor(clock.now - modified), record: JSON.parse(text), isWritten: false, claims };
+}
+
+const ENSEMBLE_SECONDS = 120;
+
+/** Changes a record of `programs/api/draining/shared_records.py`. No simulated operator deletes its file, so only the copy counts. */
+export async function withSharedRecord<Content extends object, Result>(
+  session: Session,
+  name: string,
+  change: (record: Partial<Content>) => Result,
+): Promise<Result> {
+  const znodes = await connect(session, ENSEMBLE_SECONDS);
+  if (znodes === undefined) {
+    throw new ProgramFailure(`mesos-constructs: cannot tell which agents need a drain: ${NO_SESSION}`);
+  }
+  const { zooKeeper } = session.world;
+  const { text = "{}" } = znodes.get(`${LOCK}/${name}`) ?? {};
+  const record: Partial<Content> = JSON.parse(text);
+  const result = change(record);
+  if (JSON.stringify(record) !== text) {
+    if (!znodes.has(LOCK)) {
+      zooKeeper.setZnode(LOCK, "{}");
+    }
+    zooKeeper.setZnode(`${LOCK}/${name}`, JSON.stringify(record));
+  }
+  return result;
 }
 
 /** What a deployment's step holds while it restarts a voter, or changes agents. */
