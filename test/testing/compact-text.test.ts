@@ -53,6 +53,7 @@ test("a heading and its only line share a line", () => {
 test.each([
   [["  /a.conf:", "    [Unit]", "    After=b"], "  /a.conf: → [Unit] · After=b"],
   [["    PrivateTmp=yes", "    ProtectHome=yes"], "    PrivateTmp=yes · ProtectHome=yes"],
+  [["  [inputs.disk.tags]", '  cluster = "a"'], '  [inputs.disk.tags] · cluster = "a"'],
   [["zones:", "  - a", "  - b"], "zones: → - a · - b"],
   [['"rules": [', "  {}", "],"], '"rules": [ → {} ],'],
 ])("short lines that belong together share a line: %j", (lines, joined) => {

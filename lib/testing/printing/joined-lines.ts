@@ -10,6 +10,10 @@ const SANDBOX = /^ {4}(CapabilityBoundingSet|NoNewPrivileges|(Protect|Private|Re
 const SECTION = /^ {4}\[[A-Z]\w+\]$/;
 const UNIT_OPTION = /^ {4}[A-Z]+[a-z]\w*=/;
 
+/** A nested table of TOML, and an option with one line. */
+const TABLE = /^ +\[\[?\w+\.[\w.-]+\]\]?$/;
+const TABLE_OPTION = /^ +\w+ = .*[^[]$/;
+
 /** An item of a list in YAML or TOML that is one short word. */
 const SHORT_ITEM = /^ +(- \S{0,39}[^\s:]|"\S{1,40}",?)$/;
 
@@ -47,8 +51,9 @@ function belongTogether(first: string, line: string): boolean {
   if (SANDBOX.test(line)) {
     return SANDBOX.test(first);
   }
-  const areItems = SHORT_ITEM.test(first) && SHORT_ITEM.test(line) && indentOf(first) === indentOf(line);
-  return areItems || (SECTION.test(first) && UNIT_OPTION.test(line));
+  const areItems = SHORT_ITEM.test(first) && SHORT_ITEM.test(line);
+  const isTable = TABLE.test(first) && TABLE_OPTION.test(line);
+  return ((areItems || isTable) && indentOf(first) === indentOf(line)) || (SECTION.test(first) && UNIT_OPTION.test(line));
 }
 
 /** Writes a list in brackets as one line if it has only one, such as an ACL with one rule. */
