@@ -43,8 +43,8 @@ groups:
         labels: { severity: critical, alarm: zookeeper-members }
         annotations:
           description: >-
-            Mesos cluster {{ $labels.cluster }}: ZooKeeper has no leader, or would lose its quorum with the next failure. Run `npx
-            --no-install mesos-constructs status`, which names the missing member. Stop no other voter meanwhile.
+            Mesos cluster {{ $labels.cluster }}: ZooKeeper has no leader, or would lose its quorum with the next failure. Run
+            `./mesos status`, which names the missing member. Stop no other voter meanwhile.
 
       - alert: MesosNoLeader
         expr: group by (cluster) (up{job="mesos"}) unless on (cluster) mesos_master_elected == 1
@@ -52,8 +52,7 @@ groups:
         labels: { severity: critical, alarm: no-leader }
         annotations:
           description: >-
-            Mesos cluster {{ $labels.cluster }}: No master leads, so no task can start. Run `npx --no-install mesos-constructs
-            status`.
+            Mesos cluster {{ $labels.cluster }}: No master leads, so no task can start. Run `./mesos status`.
 
       - alert: MesosLeaderNotRecovered
         expr: group by (cluster) (up{job="mesos"}) unless on (cluster) mesos_registrar_registry_size_bytes > 0
@@ -62,7 +61,16 @@ groups:
         annotations:
           description: >-
             Mesos cluster {{ $labels.cluster }}: No leading master has recovered the registry, usually because too few masters
-            run. Do not deploy. Run `npx --no-install mesos-constructs status`, which prints the steps that recover the quorum.
+            run. Do not deploy. Run `./mesos status`, which prints the steps that recover the quorum.
+
+      - alert: MesosLeaderCannotWrite
+        expr: max by (cluster, instance) (registrar_health_failing{job="mesos"}) > 0
+        for: 2m
+        labels: { severity: critical, alarm: leader-cannot-write }
+        annotations:
+          description: >-
+            Mesos cluster {{ $labels.cluster }}: The leading master {{ $labels.instance }} cannot write its registry, so it
+            refuses changes. Run `./mesos status`, which names the master to restart.
 
       - alert: MesosAgentsLost
         expr: |
@@ -74,8 +82,8 @@ groups:
         labels: { severity: warning, alarm: agents-lost }
         annotations:
           description: >-
-            Mesos cluster {{ $labels.cluster }}: Fewer than {{ $value }} agents are active. Run `npx --no-install mesos-constructs
-            status`, which names the agents.
+            Mesos cluster {{ $labels.cluster }}: Fewer than {{ $value }} agents are active. Run `./mesos status`, which names the
+            agents.
 
       - alert: MesosDiskFull
         expr: max by (cluster, instance, path) (disk_used_percent{job="mesos"}) > 85
@@ -83,8 +91,8 @@ groups:
         labels: { severity: warning, alarm: disk-full }
         annotations:
           description: >-
-            Mesos cluster {{ $labels.cluster }}: The disk {{ $labels.path }} of {{ $labels.instance }} is over 85% full. Run `npx
-            --no-install mesos-constructs status --all-agents`, and make room on the disk.
+            Mesos cluster {{ $labels.cluster }}: The disk {{ $labels.path }} of {{ $labels.instance }} is over 85% full. Run
+            `./mesos status --all-agents`, and make room on the disk.
 
       - alert: MesosDockerDown
         expr: max by (cluster, instance) (docker_health_failing{job="mesos"}) > 0
@@ -92,8 +100,8 @@ groups:
         labels: { severity: critical, alarm: docker-down }
         annotations:
           description: >-
-            Mesos cluster {{ $labels.cluster }}: Docker does not run on {{ $labels.instance }}, so containers fail there. Run `npx
-            --no-install mesos-constructs status --all-agents`.
+            Mesos cluster {{ $labels.cluster }}: Docker does not run on {{ $labels.instance }}, so containers fail there. Run
+            `./mesos status --all-agents`.
 
       - alert: MesosMarathonNoLeader
         expr: |
@@ -105,9 +113,8 @@ groups:
         labels: { severity: critical, alarm: marathon-no-leader }
         annotations:
           description: >-
-            Mesos cluster {{ $labels.cluster }}: A Marathon has no leader, so nothing restarts failed tasks. Run `npx --no-install
-            mesos-constructs status`. Repair ZooKeeper and the masters first, and then run `npx --no-install mesos-constructs logs
-            marathon`.
+            Mesos cluster {{ $labels.cluster }}: A Marathon has no leader, so nothing restarts failed tasks. Run `./mesos status`.
+            Repair ZooKeeper and the masters first, and then run `./mesos logs marathon`.
 
       # Each team gets its own alert, which has the label `team`. That of the platform has no such label.
       - alert: MesosApplicationDown
@@ -117,8 +124,7 @@ groups:
         annotations:
           description: >-
             Mesos cluster {{ $labels.cluster }}: An application or a pod of {{ $labels.framework }} has no healthy instance. Run
-            `npx --no-install mesos-constructs status`, which names it, and then `npx --no-install mesos-constructs logs
-            /APPLICATION --previous`.
+            `./mesos status`, which names it, and then `./mesos logs /APPLICATION --previous`.
 
       - alert: MesosMetronomeNoLeader
         expr: |
@@ -130,9 +136,8 @@ groups:
         labels: { severity: critical, alarm: metronome-no-leader }
         annotations:
           description: >-
-            Mesos cluster {{ $labels.cluster }}: A Metronome has no leader, so no job starts. Run `npx --no-install
-            mesos-constructs status`. Repair ZooKeeper and the masters first, and then run `npx --no-install mesos-constructs logs
-            metronome`.
+            Mesos cluster {{ $labels.cluster }}: A Metronome has no leader, so no job starts. Run `./mesos status`. Repair
+            ZooKeeper and the masters first, and then run `./mesos logs metronome`.
 
       # This fires at once, because the next run of a frequent job can succeed within minutes.
       - alert: MesosJobFailed
@@ -140,9 +145,8 @@ groups:
         labels: { severity: warning, alarm: metronome-job-failed }
         annotations:
           description: >-
-            Mesos cluster {{ $labels.cluster }}: The last run of a job of {{ $labels.framework }} has failed. Run `npx
-            --no-install mesos-constructs status`, which names the job and the cause. Correct the cause, and repeat the job with
-            `npx --no-install mesos-constructs run JOB`.
+            Mesos cluster {{ $labels.cluster }}: The last run of a job of {{ $labels.framework }} has failed. Run `./mesos
+            status`, which names the job and the cause. Correct the cause, and repeat the job with `./mesos run JOB`.
 
       # The entry point `traefik` serves only the dashboard and the health checks.
       - alert: MesosTraefikErrors
@@ -156,8 +160,8 @@ groups:
         annotations:
           description: >-
             Mesos cluster {{ $labels.cluster }}: More than 5% of the requests to the entry point {{ $labels.entrypoint }} of {{
-            $labels.traefik }} fail. Run `npx --no-install mesos-constructs status`. If all applications are healthy, run `npx
-            --no-install mesos-constructs logs /APPLICATION` and `npx --no-install mesos-constructs logs traefik`.
+            $labels.traefik }} fail. Run `./mesos status`. If all applications are healthy, run `./mesos logs /APPLICATION` and
+            `./mesos logs traefik`.
 
       # Only a load balancer counts the requests that reach no Traefik, and Prometheus does not read its metrics.
       - alert: MesosTraefikDown
@@ -170,8 +174,8 @@ groups:
         labels: { severity: critical, alarm: traefik-down }
         annotations:
           description: >-
-            Mesos cluster {{ $labels.cluster }}: A Traefik answers on none of its machines. Run `npx --no-install mesos-constructs
-            status`, and then `npx --no-install mesos-constructs logs traefik`.
+            Mesos cluster {{ $labels.cluster }}: A Traefik answers on none of its machines. Run `./mesos status`, and then
+            `./mesos logs traefik`.
 
       - alert: MesosMasterDown
         expr: |
@@ -183,8 +187,8 @@ groups:
         labels: { severity: warning }
         annotations:
           description: >-
-            Mesos cluster {{ $labels.cluster }}: Fewer than {{ $value }} masters answer. Run `npx --no-install mesos-constructs
-            status`, which names the missing master. Stop no other voter meanwhile.
+            Mesos cluster {{ $labels.cluster }}: Fewer than {{ $value }} masters answer. Run `./mesos status`, which names the
+            missing master. Stop no other voter meanwhile.
 
       # A new machine needs some minutes to install Telegraf. A machine that fails a status check of EC2 does not answer either.
       - alert: MesosMachineDown
@@ -193,8 +197,8 @@ groups:
         labels: { severity: warning, alarm: status-check-failed }
         annotations:
           description: >-
-            Mesos cluster {{ $labels.cluster }}: Prometheus cannot read the metrics of {{ $labels.instance }}. Run `npx
-            --no-install mesos-constructs status`. If the machine is healthy, read the target's error in Prometheus.
+            Mesos cluster {{ $labels.cluster }}: Prometheus cannot read the metrics of {{ $labels.instance }}. Run `./mesos
+            status`. If the machine is healthy, read the target's error in Prometheus.
 
       # Unlike the alarm, this stays on until the event has passed, or the machine has a new instance.
       - alert: MesosScheduledEvent
@@ -203,7 +207,7 @@ groups:
         annotations:
           description: >-
             Mesos cluster {{ $labels.cluster }}: AWS has scheduled the retirement, a reboot, or maintenance of {{ $labels.instance
-            }}. Run `npx --no-install mesos-constructs status`, which names the time and the command.
+            }}. Run `./mesos status`, which names the time and the command.
 
       - alert: MesosEventsUnknown
         expr: max by (cluster, instance) (ec2_events_unknown{job="mesos"}) > 0
@@ -212,8 +216,7 @@ groups:
         annotations:
           description: >-
             Mesos cluster {{ $labels.cluster }}: {{ $labels.instance }} cannot read its scheduled events from the instance
-            metadata. Run `npx --no-install mesos-constructs status`, which asks EC2 for them. The journal of Telegraf on that
-            machine has the reason.
+            metadata. Run `./mesos status`, which asks EC2 for them. The journal of Telegraf on that machine has the reason.
 
       - alert: MesosClustersMixed
         expr: count by (cluster) (mesos_master_elected == 1) > 1
@@ -230,5 +233,5 @@ groups:
         labels: { severity: critical }
         annotations:
           description: >-
-            Prometheus finds no machine of any cluster, so no other alert can fire. Run `npx --no-install mesos-constructs
-            status`. If the cluster is healthy, check the region and the permissions of Prometheus.
+            Prometheus finds no machine of any cluster, so no other alert can fire. Run `./mesos status`. If the cluster is
+            healthy, check the region and the permissions of Prometheus.

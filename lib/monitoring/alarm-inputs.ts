@@ -1,4 +1,4 @@
-import { pythonProgram } from "../bundler/program";
+import { program, pythonProgram } from "../bundler/program";
 import { shellQuote } from "../machine/files/formats";
 import { jsonText } from "../machine/files/reference-escapes";
 import { MachineRole } from "../machine/machine-fragment";
@@ -11,6 +11,7 @@ import { DIRECTORY, inputFile } from "./telegraf-role";
 
 const PROGRAM = "/usr/local/sbin/mesos-workload-health";
 const EVENTS_PROGRAM = "/usr/local/sbin/mesos-scheduled-events";
+const REGISTRAR_PROGRAM = "/usr/local/sbin/mesos-registrar-health";
 
 /** Snap packages are always full, and the others are no disks. */
 const IGNORED_FILE_SYSTEMS = ["aufs", "devtmpfs", "efivarfs", "iso9660", "nsfs", "overlay", "squashfs", "tmpfs"];
@@ -49,6 +50,19 @@ export function dockerInputRole(name: string, model: MetricsModel): MachineRole 
   const print = (value: number) => `echo ${healthMeasurement("docker")} ${ALARM_METRICS.failing}=${value}i`;
   const options = repeating(model, `systemctl --quiet is-active docker && ${print(0)} || ${print(1)}`);
   return { name, configure: () => ({ files: [inputFile(model, "docker-engine", "execd", options)] }) };
+}
+
+/** Reports a leader that cannot write its registry. Mesos has no metric for that, and only logs it. */
+export function registrarInputRole(name: string, model: MetricsModel): MachineRole {
+  return {
+    name,
+    configure: () => ({
+      files: [
+        { path: REGISTRAR_PROGRAM, mode: "0755", content: `#!/bin/sh\n${program("installed/registrar-health.sh")}` },
+        inputFile(model, "registrar-health", "execd", repeating(model, REGISTRAR_PROGRAM)),
+      ],
+    }),
+  };
 }
 
 /** Counts the applications or jobs that fail, because the frameworks' own metrics do not. Each merge reads the teams again. */

@@ -235,6 +235,12 @@ function clusterThresholds({ isOneStack, zooKeeperMembers, expectedAgents }: Wat
       threshold: 1,
       description: `No leading master has recovered the registry, usually because too few masters run. Do not deploy. Run ${STATUS}, which prints the steps that recover the quorum.`,
     },
+    "leader-cannot-write": {
+      metric: `${healthMeasurement("registrar")}_${ALARM_METRICS.failing}`,
+      threshold: 0,
+      isLimit: true,
+      description: `The leading master cannot write its registry, so it refuses changes. Run ${STATUS}, which names the master to restart.`,
+    },
     "agents-lost": {
       metric: `mesos_${ALARM_METRICS.activeAgents}`,
       threshold: expectedAgents,

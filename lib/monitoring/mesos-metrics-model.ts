@@ -29,7 +29,7 @@ export const ALARM_METRICS = {
   diskUsage: "used_percent",
   /** 1 on each instance of a framework that has a leader. */
   frameworkLeader: "leader",
-  /** Applications and pods without a healthy instance, or jobs whose last run failed. For Docker, 1 on an agent where it does not run. */
+  /** Applications and pods without a healthy instance, or jobs whose last run failed. For Docker and the registrar, 1 on a machine where it has stopped. */
   failing: "failing",
 } as const;
 

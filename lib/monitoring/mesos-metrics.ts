@@ -10,7 +10,7 @@ import { Connections } from "../network/security-groups/connections";
 import { INodes } from "../nodes/nodes";
 import { checkProperties } from "../properties/check-properties";
 import { IZooKeeperEnsemble } from "../zookeeper/zookeeper-ensemble";
-import { dockerInputRole } from "./alarm-inputs";
+import { dockerInputRole, registrarInputRole } from "./alarm-inputs";
 import { createDashboard } from "./cloudwatch-dashboard";
 import { ClusterAlarms } from "./cluster-alarms";
 import { Collectors } from "./collectors";
@@ -130,6 +130,9 @@ export class MesosMetrics extends Construct {
       const daemon = { kind, os: _nodes.operatingSystem, scheme, port };
       const isMaster = kind === "master";
       const inputs = isMaster || collectsAllMetrics(this.model) ? [mesosInputRole(this.node.path, this.model, daemon)] : [];
+      if (isMaster) {
+        inputs.push(registrarInputRole(this.node.path, this.model));
+      }
       const alarmed = isMaster || this.model.alarms?.agentDisks === true;
       this.collectors.require({ nodes: _nodes, connections, inputs, alarmed });
     }

@@ -54,7 +54,7 @@ describe("metrics of a cluster", () => {
     new MesosAgentPool(stack, "Younger", { masters, port: 5052 });
     expect(collectorInputs(stack)).toEqual({
       "zookeeper-1": ["outputs.conf", "zookeeper.conf"],
-      "masters-1": ["mesos-master.conf", "outputs.conf"],
+      "masters-1": ["mesos-master.conf", "outputs.conf", "registrar-health.conf"],
       "older-####": ["mesos-agent.conf", "outputs.conf"],
       "younger-####": ["mesos-agent.conf", "outputs.conf"],
     });
@@ -86,6 +86,7 @@ describe("metrics of a cluster", () => {
         "mesos-master.conf",
         "metronome.conf",
         "outputs.conf",
+        "registrar-health.conf",
         "zookeeper.conf",
       ],
     });
@@ -207,7 +208,7 @@ describe("alarms", () => {
 
   test("watch the values of the leader, and treat missing metrics as a failure", () => {
     const { stack } = cluster({ destinations: [CLOUD_WATCH], alarms });
-    const { "Metrics/disk-full": _disks, ...made } = alarmsOf(stack);
+    const { "Metrics/disk-full": _disks, "Metrics/leader-cannot-write": _writes, ...made } = alarmsOf(stack);
     const watched = Object.entries(made).map(([path, { metric_name, threshold }]) => [path, metric_name, threshold]);
     expect(watched.sort()).toEqual([
       ["Metrics/agents-lost", "mesos_master/slaves_active", 4],
@@ -260,9 +261,11 @@ describe("alarms", () => {
     const { stack } = cluster({ destinations: [MetricsDestination.cloudWatch({ namespace: "Corp" })], alarms });
     const sent = SynthesizedCluster.fromStack(stack).machine("masters-1").file("/etc/telegraf/telegraf.d/outputs.conf").content;
     for (const { metric_name, namespace, dimensions } of Object.values(alarmsOf(stack))) {
-      const [, measurement, field] = /^(mesos|zookeeper|disk)_(.*)$/.exec(String(metric_name)) as RegExpExecArray;
+      const [, measurement, field] = /^(mesos|zookeeper|disk|registrar_health)_(.*)$/.exec(
+        String(metric_name),
+      ) as RegExpExecArray;
       expect(sent).toContain(`namespace = "${namespace}"`);
-      expect(sent).toContain(`"${measurement}"`);
+      expect(sent).toContain(`"${measurement.replace("registrar", "*")}"`);
       expect(sent).toContain(`"${field}"`);
       expect(sent).toContain(`taginclude = [ "${Object.keys(dimensions as object).join()}" ]`);
     }
@@ -329,7 +332,7 @@ describe("metrics", () => {
     const { stack, zooKeeper } = cluster();
     const masters = new MesosMasters(stack, "Second", { zooKeeper, zkPath: "/second" });
     new MesosMetrics(stack, "SecondMetrics", { masters, destinations: [PROMETHEUS], zooKeeper: false });
-    expect(collectorInputs(stack)["second-1"]).toEqual(["mesos-master.conf", "outputs.conf"]);
+    expect(collectorInputs(stack)["second-1"]).toEqual(["mesos-master.conf", "outputs.conf", "registrar-health.conf"]);
   });
 
   test("can be in a different stack than the masters, without a dependency cycle", () => {
@@ -347,7 +350,7 @@ describe("metrics", () => {
     new MesosAgentPool(second, "Agents", { masters });
     expect(first.dependencies).toEqual([]);
     expect(JSON.stringify(Synthesized.of(first).json)).not.toContain("terraform_remote_state");
-    expect(Object.keys(Synthesized.of(second).resources("aws_cloudwatch_metric_alarm"))).toHaveLength(5);
+    expect(Object.keys(Synthesized.of(second).resources("aws_cloudwatch_metric_alarm"))).toHaveLength(6);
   });
 
   test("of imported masters include the machines that this app defines", () => {

@@ -28,6 +28,7 @@ const AGENTS = 'mesos_master_slaves_active{instance="node-1"}';
 const REGISTRY = 'mesos_registrar_registry_size_bytes{instance="node-1"}';
 const DISK = 'disk_used_percent{instance="node-1",path="/"}';
 const DOCKER = 'docker_health_failing{instance="agents-0001"}';
+const REGISTRAR = 'registrar_health_failing{instance="node-1"}';
 const EVENTS = 'ec2_scheduled_events{instance="node-1"}';
 const EVENTS_UNKNOWN = 'ec2_events_unknown{instance="node-1"}';
 const TRAEFIK = 'traefik_config_reloads_total{traefik="t"}';
@@ -49,6 +50,7 @@ const HEALTHY: Series = {
   'zookeeper_znode_count{instance="node-1"}': "9x30",
   [DISK]: "85x30",
   [DOCKER]: ZERO,
+  [REGISTRAR]: ZERO,
   [EVENTS]: ZERO,
   [EVENTS_UNKNOWN]: ZERO,
   [framework("leader", "marathon")]: ONE,
@@ -86,6 +88,7 @@ const CASES: Array<[name: string, changes: Series, alerts: string[]]> = [
   ["a standby master is down", { 'mesos_master_elected{instance="node-3"}': undefined }, ["MesosMasterDown"]],
   ["two masters lead", { 'mesos_master_elected{instance="node-3"}': ONE }, ["MesosClustersMixed"]],
   ["the leader has no registry", { [REGISTRY]: undefined }, ["MesosLeaderNotRecovered"]],
+  ["the leader cannot write", { [REGISTRAR]: ONE }, ["MesosLeaderCannotWrite"]],
   ["an agent is lost", { [AGENTS]: "119x30" }, ["MesosAgentsLost"]],
   ["all pools may be empty", { ...withCounts(3, 0), [AGENTS]: ZERO }, []],
   ["Docker is down", { [DOCKER]: ONE }, ["MesosDockerDown"]],

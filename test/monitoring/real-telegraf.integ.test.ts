@@ -143,7 +143,7 @@ describeUnless(TELEGRAF === undefined ? ["TELEGRAF"] : [], "the real Telegraf wi
 
     const root = join(folder, `${machine.name}-${isClosed}`);
     const files = [...machine.files, ...secretFiles(machine)].filter(({ path }) =>
-      /telegraf\/|workload-health$|scheduled-events$/.test(path),
+      /telegraf\/|(workload|registrar)-health$|scheduled-events$/.test(path),
     );
     for (const { path, content } of files) {
       const local = content

@@ -62,6 +62,7 @@ describeWithAws("an applied stack with metrics and Traefik", (aws) => {
     expect(alarms.map(({ alarm_name, threshold }) => `${alarm_name} ${threshold}`.replace(unique, "")).sort()).toEqual([
       "test-Metrics-agents-lost 2",
       "test-Metrics-disk-full 85",
+      "test-Metrics-leader-cannot-write 0",
       "test-Metrics-leader-not-recovered 1",
       "test-Metrics-no-elected-master 1",
       "test-Metrics-no-leader 1",
