@@ -36,6 +36,11 @@ describe("a similar machine", () => {
     expect(differences(first, second)).toEqual([REFERENCE, "~   files", ...expected]);
   });
 
+  test("matches no lines of different files", () => {
+    const changes = differences(["  /etc/a:", "    one", "    two"], ["  /etc/a:", "    one", "  /etc/b:", "    two"]);
+    expect(changes.slice(2)).toEqual(["~     /etc/a:", "~ -     two", "~ +   /etc/b:", "~ +     two"]);
+  });
+
   test("renames only whole words", () => {
     expect(differences(["  /etc/peer: web-10"], ["  /etc/peer: web-10"])).toEqual([REFERENCE]);
   });

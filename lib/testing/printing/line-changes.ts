@@ -51,11 +51,13 @@ function matchingLines({ lines, renamed }: Model, copy: readonly string[]): Matc
   const diff: typeof diffSequences = require("@jest/diff-sequences").default;
   const matches: Match[] = [];
   let comparisons = COMPARISONS_PER_LINE * (lines.length + copy.length);
+  const [files, renamedFiles, filesOfCopy] = [lines, renamed, copy].map(fileOfEachLine);
   const isCommon = (inModel: number, inCopy: number) => {
     if (comparisons-- === 0) {
       throw new TooDifferent();
     }
-    return renamed[inModel] === copy[inCopy] || lines[inModel] === copy[inCopy];
+    const isSameFile = renamedFiles[inModel] === filesOfCopy[inCopy] || files[inModel] === filesOfCopy[inCopy];
+    return isSameFile && (renamed[inModel] === copy[inCopy] || lines[inModel] === copy[inCopy]);
   };
   try {
     diff(lines.length, copy.length, isCommon, (count, inModel, inCopy) => {
@@ -70,6 +72,20 @@ function matchingLines({ lines, renamed }: Model, copy: readonly string[]): Matc
     throw error;
   }
   return matches;
+}
+
+/**
+ * The path of the machine's file that contains each line. If lines of different files matched, a new file would look like a change of its
+ * neighbor. A block that is a file itself has no such paths.
+ */
+function fileOfEachLine(lines: readonly string[]): Array<string | undefined> {
+  let path: string | undefined;
+  return lines.map((line, index) => {
+    if (index > 0 && indentOf(line) <= 2) {
+      path = /^ {2}(\/[^ :]*)/.exec(line)?.[1];
+    }
+    return path;
+  });
 }
 
 /** The index after the lines that are indented below a line, without empty lines at their end. */
