@@ -1,9 +1,12 @@
 import minimatch from "minimatch";
+import { DESCRIPTION_KEY } from "../../lib/contracts/stack/description-key";
+import { triggersOf } from "../cluster/state";
 import { Failure } from "../failure";
 import { advised } from "../launcher";
 import { secretsOf } from "../secrets/generated";
 import { manifestsOf, teamImportsOf } from "../stacks/manifests";
-import { dependenciesIn, readStacks, stackNamesIn } from "../stacks/stacks";
+import { resourcesOf } from "../stacks/resources";
+import { dependenciesIn, readStacks, Stack, stackNamesIn } from "../stacks/stacks";
 import { hasFlag, Options } from "./options";
 
 const IGNORE_MISSING = "--ignore-missing-stack-dependencies";
@@ -25,7 +28,7 @@ export function chosenStacks({ output, patterns }: Options): readonly string[] {
   return patterns.length === 0 ? all : all.filter((name) => patterns.some((pattern) => minimatch(name, pattern)));
 }
 
-/** The further stacks without which cdktn would refuse the chosen ones. A different cluster is never deployed unless the user names it. */
+/** The further stacks without which cdktn would refuse the chosen ones. Machines and applications are never deployed unless the user names them. */
 export function missingDependencies(options: Options, chosen: readonly string[]): string[] {
   if (hasFlag(options, IGNORE_MISSING)) {
     return [];
@@ -36,9 +39,10 @@ export function missingDependencies(options: Options, chosen: readonly string[])
   // The loop also visits the names that it adds.
   for (const name of needed) {
     for (const other of dependencies.get(name)?.filter((each) => !needed.has(each) && dependencies.has(each)) ?? []) {
-      if (readStacks({ output: options.output }, [other]).flatMap(manifestsOf).length > 0) {
+      const danger = dangerOf(readStacks({ output: options.output }, [other]));
+      if (danger !== undefined) {
         throw new Failure(
-          `nothing was deployed, because ${name} depends on ${other}, which has machines`,
+          `nothing was deployed, because ${name} depends on ${other}, which ${danger}`,
           `name ${other} too, or add ${IGNORE_MISSING} if it is up to date`,
         );
       }
@@ -46,6 +50,16 @@ export function missingDependencies(options: Options, chosen: readonly string[])
     }
   }
   return [...dependencies.keys()].filter((name) => needed.has(name) && !chosen.includes(name));
+}
+
+/** Why a stack is more than shared resources. Its applications can be those of production, although the machines are in a different app. */
+function dangerOf(parts: readonly Stack[]): string | undefined {
+  if (parts.flatMap(manifestsOf).length > 0) {
+    return "has machines";
+  }
+  const steps = parts.flatMap((part) => resourcesOf(part, "null_resource"));
+  const hasSettings = steps.some((step) => triggersOf(step)[DESCRIPTION_KEY] !== undefined);
+  return hasSettings || teamImportsOf(parts).length > 0 ? "changes a running cluster" : undefined;
 }
 
 /** Whether a stack has generated secrets. */

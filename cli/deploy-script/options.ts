@@ -48,9 +48,14 @@ export function parseOptions(args: readonly string[]): Options {
   return { output, patterns, outputsFile: outputsFile ?? process.env.CDKTF_OUTPUTS_FILE, appArgs, args };
 }
 
-/** Whether the user has turned on one of cdktn's boolean options. */
+/** Whether the user has turned on one of cdktn's boolean options, which also have a name in camel case, and a variable. */
 export function hasFlag({ args }: Pick<Options, "args">, flag: string): boolean {
-  return args.some((word, index) => word === `${flag}=true` || (word === flag && args[index + 1] !== "false"));
+  const names = [flag, flag.replace(/\b-(\w)/g, (_, letter: string) => letter.toUpperCase())];
+  const index = args.findIndex((word) => names.includes(word.split("=")[0]));
+  if (index === -1) {
+    return process.env[`CDKTF_${flag.slice(2).replace(/-/g, "_").toUpperCase()}`] === "true";
+  }
+  return args[index].includes("=") ? args[index].endsWith("=true") : args[index + 1] !== "false";
 }
 
 /** The library's command reads neither the environment nor `cdktf.json`. */

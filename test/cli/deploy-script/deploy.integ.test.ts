@@ -2,6 +2,7 @@ import { readFileSync, renameSync, writeFileSync } from "fs";
 import { join } from "path";
 import { deploy } from "../../../cli/deploy-script/deploy";
 import { NodeGroup } from "../../../lib";
+import { DESCRIPTION_KEY } from "../../../lib/contracts/stack/description-key";
 import { newNetwork, newStack, Synthesized } from "../../support/cluster";
 import { libraryGlobals } from "../library-globals";
 import { enterProject } from "./project";
@@ -78,6 +79,27 @@ describe("a stack with dependencies", () => {
 
   test.each(["apps --ignore-missing-stack-dependencies", "apps prod base shared", "*"])("adds nothing to %s", async (args) => {
     expect((await deployOf(args)).calls.at(-1)).toBe(`cdktn deploy --skip-synth ${args}`);
+  });
+
+  test.each<[string, object]>([
+    ["staging --ignoreMissingStackDependencies", {}],
+    ["staging", { CDKTF_IGNORE_MISSING_STACK_DEPENDENCIES: "true" }],
+  ])("adds nothing to %s with the variables %j", async (args, env) => {
+    const { calls } = await deployWith("", { stacks, prepare, env, args: args.split(" ") });
+    expect(calls.at(-1)).toBe(`cdktn deploy --skip-synth ${args}`);
+  });
+
+  test.each([
+    ["of a team", { locals: { team: { mesosConstructsTeam: { clusterName: "prod", teamName: "search" } } } }],
+    ["for an imported cluster", { resource: { null_resource: { web: { triggers: { [DESCRIPTION_KEY]: "{}" } } } } }],
+  ])("never adds a stack with applications %s", async (_, json) => {
+    const withApplications = (folder: string) => {
+      prepare(folder);
+      writeFileSync(join(folder, "cdktf.out/base/cdk.tf.json"), JSON.stringify(json));
+    };
+    await expect(deployWith("", { stacks, prepare: withApplications, args: ["staging"] })).rejects.toThrow(
+      "nothing was deployed, because shared depends on base, which changes a running cluster; name base too",
+    );
   });
 
   test.each(["apps", "apps --ignore-missing-stack-dependencies false"])(
