@@ -30,6 +30,19 @@ def state_of(mesos, agent):
     raise AgentQueryError("does not show its tasks (status %s)" % response.status)
 
 
+def frameworks_on(mesos, agent):
+    # type: (MesosClient, Json) -> List[Json]
+    """Those with executors."""
+    state = state_of(mesos, agent)
+    # A new machine can have the host name of one that is gone.
+    if state.get("id") != agent["id"]:
+        return []
+    frameworks = [each for each in state.get("frameworks", []) if each.get("executors")]
+    if not frameworks and any(state.get("unreserved_resources_allocated", {}).values()):
+        raise AgentQueryError("hides its tasks with its ACLs")
+    return frameworks
+
+
 def all_frameworks_checkpoint(mesos):
     # type: (MesosClient) -> bool
     """A new leader lists no framework at first."""
@@ -41,13 +54,11 @@ def risk_of(mesos, agent, ends_all_tasks):
     # type: (MesosClient, Json, bool) -> Optional[str]
     """Why tasks can end without a drain. A mere restart of the agent ends only those of frameworks without checkpoints."""
     try:
-        state = state_of(mesos, agent)
+        frameworks = frameworks_on(mesos, agent)
     except AgentQueryError as error:
         # An agent with outdated credentials needs this update, and a wait in each batch would make later ones unreachable.
         return None if not ends_all_tasks and all_frameworks_checkpoint(mesos) else str(error)
-    # A new machine can have the host name of one that is gone.
-    frameworks = state.get("frameworks", []) if state.get("id") == agent["id"] else []
-    names = [each["name"] for each in frameworks if each.get("executors") and (ends_all_tasks or not each.get("checkpoint"))]
+    names = [each["name"] for each in frameworks if ends_all_tasks or not each.get("checkpoint")]
     return "runs tasks of " + ", ".join(sorted(names)) if names else None
 
 

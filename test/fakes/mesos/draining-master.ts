@@ -37,6 +37,8 @@ interface SelfReport {
   id?: string;
   /** The frameworks that have executors on it. */
   frameworks?: object[];
+  /** The resources of its executors, which it shows whatever its ACLs hide. */
+  allocated?: object;
   /** An HTTP status to return instead of 200. */
   refusal?: number;
 }
@@ -75,7 +77,11 @@ export class DrainingMaster {
           selfReport.refusal ?? 200,
           JSON.stringify(
             {
-              "/state": { id: selfReport.id ?? agent.id, frameworks: selfReport.frameworks },
+              "/state": {
+                id: selfReport.id ?? agent.id,
+                frameworks: selfReport.frameworks,
+                unreserved_resources_allocated: selfReport.allocated ?? { cpus: 0, mem: 0 },
+              },
               "/flags": { flags: selfReport.flags },
               "/metrics/snapshot": master.metrics(agent),
             }[url ?? ""],

@@ -33,7 +33,7 @@ afterEach(async () => {
   rmSync(folder, { recursive: true });
 });
 
-async function start(selfReport?: { frameworks?: object[]; id?: string; refusal?: number }): Promise<void> {
+async function start(selfReport?: { frameworks?: object[]; allocated?: object; id?: string; refusal?: number }): Promise<void> {
   master = await DrainingMaster.start({
     [FIRST]: { ...AGENT, selfReport: selfReport && { flags: FLAGS, ...selfReport } },
     [SECOND]: AGENT,
@@ -65,6 +65,12 @@ describe("an agent that has not registered with a new leader", () => {
   test.each([
     ["would lose tasks in a restart", NEW_FLAG, { frameworks: [FRAGILE] }, "runs tasks of batch"],
     ["would lose tasks with its ID", NEW_ID, { frameworks: [{ ...FRAGILE, checkpoint: true }] }, "runs tasks of batch"],
+    [
+      "has ACLs that hide its tasks",
+      NEW_ID,
+      { frameworks: [], allocated: { cpus: 1, mem: 64 } },
+      "hides its tasks with its ACLs",
+    ],
     ["refuses the login", NEW_FLAG, { refusal: 401 }, "does not show its tasks (status 401)"],
   ])("stops the update if it %s", async (_, { drain }, selfReport, reason) => {
     await afterElection(selfReport);
