@@ -1,5 +1,4 @@
 import { StageRecord, toleratedFailures } from "../../../lib/contracts/voters/stages";
-import { cdkCommand } from "../../../lib/core/command";
 import { Cluster, DeployedStack } from "../../cluster/cluster";
 import { ClusterMachine } from "../../cluster/cluster-machine";
 import { outdatedIn } from "../../cluster/outdated";
@@ -8,6 +7,7 @@ import { lacksCurrentStage, stageRecordsIn } from "../../cluster/stage-records";
 import { deployCommand } from "../../health/advice";
 import { ClusterHealth } from "../../health/cluster-health";
 import { notChecked, Problem, replacing, warning } from "../../health/problems";
+import { cdkCommand } from "../../launcher";
 import { shortList } from "../../terminal/formats";
 
 /** The plan of more machines would take the processors from the health checks. */

@@ -1,4 +1,3 @@
-import { cdkCommand } from "../../../lib/core/command";
 import {
   GroupState,
   isEmpty,
@@ -13,6 +12,7 @@ import { ScalingPool } from "../../cluster/scaling-pool";
 import { ClusterHealth } from "../../health/cluster-health";
 import { failed, notChecked, Problem, warning } from "../../health/problems";
 import { ifAnswered, NoAnswer } from "../../health/reading";
+import { cdkCommand } from "../../launcher";
 
 const RUNNING_REFRESH = /^(Pending|InProgress|Baking|Cancelling|RollbackInProgress)$/;
 

@@ -1,4 +1,3 @@
-import { cdkCommand } from "../../../lib/core/command";
 import { Backups, backupsOf, newerBackupIn, usableBackupsIn } from "../../backups/quorum-backups";
 import { Cluster, Nodes } from "../../cluster/cluster";
 import { ClusterMachine } from "../../cluster/cluster-machine";
@@ -14,6 +13,7 @@ import { connectionFailure } from "../../health/problems";
 import { ifAnswered, NoAnswer, readingOf } from "../../health/reading";
 import { positionOf } from "../../health/voter-data";
 import { zonesOf } from "../../health/zones";
+import { cdkCommand } from "../../launcher";
 import { describeHolder } from "../../operation/messages";
 import { ParameterRecord } from "../../operation/parameter-record";
 import { liveHolderOf } from "../../operation/record";

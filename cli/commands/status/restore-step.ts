@@ -1,4 +1,3 @@
-import { cdkCommand } from "../../../lib/core/command";
 import { Backup, Backups, describeSnapshots, newerBackupIn, usableBackupsIn } from "../../backups/quorum-backups";
 import { namesOf } from "../../cluster/names";
 import { awsCommand } from "../../cluster/remote";
@@ -8,6 +7,7 @@ import { ClusterHealth } from "../../health/cluster-health";
 import { Finding, goneVolumes, Loss, subjectOf, SuspectedLoss } from "../../health/lost-data";
 import { newestSurvivor, silentMembers } from "../../health/lost-members";
 import { isSeenWorking, volumeOf } from "../../health/voter-data";
+import { cdkCommand } from "../../launcher";
 import { Step } from "./down-members";
 
 const memberOption = ({ member }: Partial<Backup> = {}) => (member === undefined ? [] : `--member ${member}`);
