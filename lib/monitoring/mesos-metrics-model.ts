@@ -61,7 +61,7 @@ export interface MetricsModel {
   readonly credential?: MesosCredential;
   /** The credential for agents, if they do not accept `credential`. */
   readonly agentLogin?: MesosCredential;
-  /** Certificate of the CA of a closed cluster. */
+  /** Certificate of the CA of a hardened cluster. */
   readonly authority?: Secret;
   /** TLS settings of masters and agents, if the cluster has `tls`. */
   readonly tls?: MesosTls;
@@ -74,7 +74,7 @@ export interface MetricsModel {
 export interface DiscoveryModel {
   readonly clusterName: string;
   readonly port: number;
-  /** The certificates of a closed cluster, with which Telegraf serves HTTPS. */
+  /** The certificates of a hardened cluster, with which Telegraf serves HTTPS. */
   readonly certificates?: MachineCertificates;
   readonly expectedAgents?: number;
 }

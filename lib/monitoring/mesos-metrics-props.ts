@@ -17,6 +17,9 @@ import { MetricsDestination } from "./metrics-destination";
  * Frameworks on existing hosts get no alarms. The applications and jobs of a removed team count as those of the platform. Adding
  * or removing a team restarts Telegraf on the frameworks' machines.
  *
+ * `leader-cannot-write` reads the master's error log. Telegraf cannot see a `logDir` below /home, /root, or /tmp, so that alarm
+ * then stays silent.
+ *
  * `traefik-down` and `traefik-degraded` read the health checks of the internal load balancer, so a Traefik without one has
  * neither.
  *
