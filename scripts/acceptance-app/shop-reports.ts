@@ -32,6 +32,9 @@ export const containersOf = (name: string): string =>
 const VARIABLE = "AWS_CONTAINER_CREDENTIALS_RELATIVE_URI";
 const FIND_CREDENTIALS = `python3 -c 'import boto3; print("found" if boto3.Session().get_credentials() else "nothing")'`;
 
+/** The agent first repeats a denied call, because IAM may not know a new role yet. That takes longer than boto3 waits. */
+const SECONDS_UNTIL_REFUSAL = 10;
+
 /** A script for the applications' agent. Each line of its output is the result of one search of boto3. */
 export const SEARCH_CREDENTIALS = `set -e
 shop=$(${containersOf("shop")})
@@ -42,14 +45,17 @@ search() { docker exec "$@" ${FIND_CREDENTIALS} 2>&1 | grep . | tail -n 1; }
 search "$shop"
 search "$stranger" env -u ${VARIABLE}
 search "$stranger"
+sleep ${SECONDS_UNTIL_REFUSAL}
+search "$stranger"
 search -e "${VARIABLE}=$of_billing" "$shop"`;
 
 /** Takes the output of `SEARCH_CREDENTIALS`. Only the agent's refusal counts, and no other error. */
 export function checkSearches(output: string): void {
-  const [own, withoutRole, copied, foreign] = output.trim().split(/\r?\n/);
+  const [own, withoutRole, copiedAtFirst, copied, foreign] = output.trim().split(/\r?\n/);
   const refusal = /CredentialRetrievalError.*\b403\b/;
   ensure(own === "found", `/shop finds no credentials: ${own}`);
   ensure(withoutRole === "nothing", `/stranger must find no credentials, got: ${withoutRole}`);
+  ensure(/CredentialRetrievalError/.test(copiedAtFirst), `/stranger must not get the role of /shop, got: ${copiedAtFirst}`);
   ensure(refusal.test(copied), `the agent must refuse /stranger the role of /shop, got: ${copied}`);
   ensure(refusal.test(foreign), `the agent must refuse /shop the role of /billing, got: ${foreign}`);
 }

@@ -4,7 +4,7 @@ import { Report, SEARCH_CREDENTIALS } from "../../scripts/acceptance-app/shop-re
 import { ACCOUNT, fakeContext, RUN } from "./fake-context";
 
 const REFUSAL = "botocore.exceptions.CredentialRetrievalError: Received non 200 response 403 from container metadata";
-const SEARCHES = ["found", "nothing", REFUSAL, REFUSAL];
+const SEARCHES = ["found", "nothing", "CredentialRetrievalError: Read timeout", REFUSAL, REFUSAL];
 
 const callerOf = (name: string) => `arn:aws:sts::${ACCOUNT}:assumed-role/Cluster-${name}-2027/i-later`;
 
@@ -38,8 +38,9 @@ test.each([
   [0, "nothing"],
   [1, "found"],
   [2, "found"],
-  [2, "CredentialRetrievalError: Connect timeout"],
   [3, "found"],
+  [3, "CredentialRetrievalError: Connect timeout"],
+  [4, "found"],
 ])("task-roles fails if search %d ends with %s", async (position, result) => {
   const searches = SEARCHES.map((each, index) => (index === position ? result : each));
   await expect(taskRoles.run(contextWith({ searches }))).rejects.toThrow(result);
