@@ -102,6 +102,10 @@ function problemsOf(page: string, words: readonly string[]): string[] {
   if (COMMANDS.includes(words[0]) && words.length > 1) {
     return commandProblems(page, words, INCOMPLETE);
   }
+  // The README only says what `npm run deploy` runs.
+  if (page === "README.md" && line === "cdktf deploy") {
+    return [];
+  }
   return /^(npx )?cdkt[nf] /.test(line) ? ["the project has only one of cdktn and cdktf"] : [];
 }
 
