@@ -22,6 +22,7 @@ from programs.api.definitions.marathon_comparison import (
 from programs.api.frameworks.marathon_counts import restarts_pod
 from programs.api.frameworks.marathon_leader import Leader
 from programs.api.volumes.marathon_volumes import dropped_owners, require_consent
+from programs.api.releases.kept_instances import replace_kept_instances
 from programs.api.releases.other_releases import OtherReleases
 from programs.api.releases.release_command import run_release_command
 from programs.api.releases.rollback import roll_back, working_version
@@ -159,6 +160,8 @@ def deploy(step):
     differed = blames is not None
     if command is not None:
         command.remove()
+    if not differed:
+        replace_kept_instances(resource)
 
     step.if_left = "a deployment of %s can still be open; %s. %s" % (resource.id, step.again, ELECTION_RISK) if differed else None
     # Without a version to return to, instances may fail until the timeout, for example while their database starts.

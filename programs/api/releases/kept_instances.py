@@ -86,3 +86,25 @@ def remove_additional(resource, kept, version):
         resource.call("POST", "/v2/tasks/delete?wipe=true", {"ids": additional})
     else:
         resource.interrupted.add(resource.id)
+
+
+def replace_kept_instances(resource):
+    # type: (MarathonResource) -> None
+    """Constraints ignore kept instances, so after a drain or a failure, all instances could run in one zone."""
+    config = resource.step.config
+    spreads = any(constraint[1] in ("MAX_PER", "GROUP_BY") for constraint in config["definition"].get("constraints") or [])
+    while resource.kind == "apps" and config.get("rollback") and spreads:
+        app = resource.read()
+        if not app or app.get("deployments") or declaring_volumes([app], []):
+            return
+        if all(is_current(app, task) for task in app.get("tasks") or []):
+            return
+        try:
+            status, response = resource.call("POST", resource.path + "/restart?force=false", {})
+        except Unavailable as reason:
+            resource.step.wait_for_leader(str(reason))
+            continue
+        if status == 200:
+            log("restarting %s, because its constraints ignore the instances that a rollback has kept" % resource.id)
+            return
+        resource.step.log_and_wait("cannot restart %s yet: %s" % (resource.id, resource.error_text(status, response)))

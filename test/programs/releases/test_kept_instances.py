@@ -1,8 +1,8 @@
 from marathon_states import DEPLOYING, LATER, NEW, OLD, READY_LEADER, app, read_request, task
-from program_case import LOST, ProgramCase, new_step
+from program_case import LOST, ProgramCase, in_turn, new_step
 
 from programs.api.frameworks.marathon_client import MarathonResource
-from programs.api.releases.kept_instances import instances_to_keep, keep_instances
+from programs.api.releases.kept_instances import instances_to_keep, keep_instances, replace_kept_instances
 
 PREVIOUS = app(version=OLD, versionInfo={"lastConfigChangeAt": OLD})
 A, B, BROKEN = task("a", OLD, alive=True), task("b", OLD, alive=True), task("broken", NEW)
@@ -79,4 +79,35 @@ class Keeping(ProgramCase):
                 (states, None, {CANCEL: LOST}, (0, only_canceled, True)),
                 (states, restored(A, B, ADDITIONAL, version="2030-01-01T00:00Z"), {}, (0, only_canceled, False)),
             ],
+        )
+
+
+RESTART = "POST /v2/apps/web/restart?force=false"
+SPREAD = {"constraints": [["zone", "MAX_PER", "1"]]}
+WITH_KEPT = restored(A, B, deployments=[])
+
+
+class Replacing(ProgramCase):
+    def restarts(self, definition, states, answer):
+        read = in_turn(*[{"app": state} for state in states])
+        self.answers = {**READY_LEADER, read_request("apps"): read, RESTART: answer}
+        replace_kept_instances(MarathonResource(new_step(definition=definition, rollback=True)))
+        return len(self.writes)
+
+    def test_restarts_only_an_application_whose_constraints_ignore_its_instances(self):
+        self.assert_results(
+            self.restarts,
+            [
+                (SPREAD, [WITH_KEPT], {}, 1),
+                ({"constraints": [["zone", "GROUP_BY"]]}, [WITH_KEPT], {}, 1),
+                ({"constraints": [["pool", "LIKE", "web"]]}, [WITH_KEPT], {}, 0),
+                (SPREAD, [restored(HEALTHY, deployments=[])], {}, 0),
+                (SPREAD, [restored(A, B)], {}, 0),
+            ],
+        )
+
+    def test_repeats_a_restart_only_if_marathon_has_not_begun_it(self):
+        self.assert_results(
+            self.restarts,
+            [(SPREAD, [WITH_KEPT, restored(A, B)], LOST, 1), (SPREAD, [WITH_KEPT], in_turn((409, {}), {}), 2)],
         )
