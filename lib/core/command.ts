@@ -34,7 +34,8 @@ export function commandStarts(launcher?: string) {
   };
 }
 
-// A stack must not depend on the project's launcher, because a changed text can restart services. Only cli/launcher.ts uses it.
+// A stack must not depend on the project's launcher, because a changed text can restart services.
+// The commands take their advice from cli/launcher.ts instead.
 export const { advised, SHORT_COMMAND, COMMAND, AWS, cdkCommand, terraformFor } = commandStarts();
 
 /** The forms in which the messages of `programs/` advise a command. */
