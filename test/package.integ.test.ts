@@ -51,6 +51,11 @@ describeUnless(missingRegistry, "the npm package", () => {
     expect(await run(app.folder, node, command, "cost")).toMatch(/prod: about \d+ US dollars/);
   });
 
+  test(`runs the README's first app without a deprecation warning in Node.js ${NEWEST_NODE}`, async () => {
+    await app.synthesize(ModuleKind.CommonJS);
+    await expect(run(app.folder, nodeProgram(NEWEST_NODE), "--throw-deprecation", "main.cjs")).resolves.toBe("");
+  });
+
   // The bundler escapes only strings. One character such as an arrow in a regular expression doubles the memory of the whole source.
   test("has a library of plain ASCII", () => {
     const lines = readFileSync(join(ROOT, "build/index.js"), "utf8").split("\n");

@@ -3,6 +3,7 @@ import { AWS } from "../core/command";
 import { lastingPath } from "../core/lasting-path";
 import { Fn, ref, TerraformOutput, TerraformStack, Token } from "../core/terraform";
 import { isUnresolved } from "../machine/unresolved";
+import { ObjectOutput } from "../terraform/object-output";
 import { lazyValue } from "../terraform/template";
 import { ScopeSettings } from "./defaults/scope-settings";
 import { INodes } from "./nodes";
@@ -92,7 +93,7 @@ function isDisabled({ node }: IConstruct): boolean {
   return node.scopes.some((scope) => ScopeSettings.of(scope).hidesOutputs);
 }
 
-class ComponentOutput extends TerraformOutput {
+class ComponentOutput extends ObjectOutput {
   public override toTerraform(): Record<string, unknown> {
     // cdktf would merge this output with a namesake that the user defines.
     const isNamesake = (other: IConstruct) =>

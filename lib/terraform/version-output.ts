@@ -1,6 +1,7 @@
 import { Construct } from "constructs";
 import { FORMAT, VERSION, VERSION_OUTPUT, VersionRecord } from "../contracts/stack/version";
-import { TerraformOutput, TerraformStack } from "../core/terraform";
+import { TerraformStack } from "../core/terraform";
+import { ObjectOutput } from "./object-output";
 
 const ID = "deployed version";
 
@@ -11,6 +12,6 @@ export function recordVersion(scope: Construct): void {
     // `Testing.app()` hides cdktf's own version in the same way, so that an upgrade changes no snapshot.
     const version = stack.node.tryGetContext("cdktfVersion") === "stubbed" ? "stubbed" : VERSION;
     const value: VersionRecord = { version, format: FORMAT };
-    new TerraformOutput(stack, ID, { value }).overrideLogicalId(VERSION_OUTPUT);
+    new ObjectOutput(stack, ID, { value }).overrideLogicalId(VERSION_OUTPUT);
   }
 }

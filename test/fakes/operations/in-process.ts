@@ -76,6 +76,8 @@ export class InProcess {
   }
 
   public async run(args: readonly string[]): Promise<Ended> {
+    // Node.js prints its warnings on the next tick. Those of earlier code, such as a synthesis, are not the command's output.
+    await timers.setImmediate();
     const { process } = realGlobals;
     const ended = { status: 0, stdout: "", stderr: "" };
     const [cwd, exitCode] = [process.cwd(), process.exitCode];
