@@ -61,7 +61,7 @@ export interface MarathonDeploymentOptions {
    * The restored version gets as much time as a release, but the apply waits at most 30 minutes. To keep the old instances, a
    * rollback briefly starts one more. It replaces all instances if that one finds no room within 30 seconds, or is healthy at
    * once. Kept instances show their old version, and constraints ignore them. So the next deployment restarts an application with a
-   * `MAX_PER` or `GROUP_BY` constraint, even if its definition is unchanged.
+   * `MAX_PER` or `GROUP_BY` constraint, unless it only changes `instances`.
    *
    * @default - true with `resilientApplications`, except for applications with data, or with health checks that Marathon itself runs.
    * Otherwise, Marathon keeps trying, and kills old instances at each election

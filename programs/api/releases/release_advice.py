@@ -37,6 +37,7 @@ def failure_advice(app, failure):
         return ["the agent cannot pull the image; check its name and tag, and the pool's access to the registry"]
     if KILLED.search(message) and "mem" in app:
         return ["the instance was killed, probably because it needs more than %d MiB of memory; raise mem" % app["mem"]]
+    # A team's variables have a prefix; see lib/teams/team-pools.ts.
     sets_host = {"HOST", "team_HOST"}.intersection(app.get("env") or {})
     if port_mappings(app) and re.search(r"\$\{?HOST\b", app.get("cmd") or "") and not sets_host:
         return ["$HOST in cmd is the agent's name; if the program listens on it, set HOST to 0.0.0.0 in env"]

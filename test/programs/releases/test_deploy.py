@@ -111,3 +111,38 @@ class Stuck(ProgramCase):
                 (task("web.1", OLD, started=-5), True),
             ],
         )
+
+
+RESTART = "POST /v2/apps/web/restart?force=false"
+SPREAD = {"constraints": [["zone", "MAX_PER", "1"]]}
+
+
+class AfterRollback(ProgramCase):
+    """The instances are from before a rollback. Each request that changes something replaces them within ten seconds."""
+
+    def restarts(self, instances):
+        kept = [task(name, OLD, started=-900, alive=True, host="agent-1") for name in "ab"]
+        before = app(cmd="old", tasks=kept, **SPREAD)
+        added = {**before, "instances": 3, "version": LATER, "tasks": kept + healthy("c")}
+        restarted = {0: changed("old", *kept, deployments=DEPLOYING, **SPREAD), 10: changed("old", *healthy("cd"), **SPREAD)}
+        after = self.over_time(restarted if instances == 2 else {0: added})
+        self.answers = {
+            **READY_LEADER,
+            f"GET /v2/apps/web/versions/{OLD}": {"cmd": "old"},
+            f"GET /v2/apps/web/versions/{NEW}": {"cmd": "old"},
+            f"GET /v2/apps/web/versions/{LATER}": {"cmd": "old"},
+            read_request("apps"): lambda: {"app": after() if self.writes else before},
+            RELEASE: {"deploymentId": "d1", "version": LATER},
+            RESTART: {},
+        }
+        rules = {"comparison": {"cmd": None, "instances": 1, "constraints": []}, "decided": {}, "merges": False, "force": False}
+        deploy(new_step(id=IDS["apps"], definition={"cmd": "old", "instances": instances, **SPREAD}, rollback=True, **rules))
+        return [request for request, _ in self.writes].count(RESTART)
+
+    def test_says_why_and_waits_for_the_new_instances(self):
+        self.assertEqual(self.restarts(instances=2), 1)
+        self.assertIn("restarting /web, because its constraints ignore the instances that a rollback has kept", self.printed())
+        self.assertRegex(self.stdout.getvalue(), "restarting .*\\n(.*\\n)*/web: watching .*\\n/web is deployed and healthy")
+
+    def test_scaling_restarts_nothing(self):
+        self.assertEqual(self.restarts(instances=3), 0)
