@@ -5,7 +5,7 @@
  */
 const { readdirSync, readFileSync, writeFileSync } = require("node:fs");
 const { join } = require("node:path");
-const { build, transformSync } = require("esbuild");
+const { build } = require("esbuild");
 const { name: NAME, version: VERSION } = require("../../package.json");
 const { bundleEarlyCheck } = require("./early-check");
 
@@ -58,23 +58,20 @@ const COMMON = { absWorkingDir: ROOT, bundle: true, metafile: true, platform: "n
 
 /** @type {() => Promise<string[]>} Returns the paths of the sources. */
 async function bundleLibrary() {
-  const { metafile, outputFiles } = await build({
+  const { metafile } = await build({
     ...COMMON,
     entryPoints: ["lib/index.ts"],
     outfile: "build/index.js",
     external: ["cdktf", "constructs", "@cdktf/*"],
     // Removes comments too, which Node would read at each start.
     minifyWhitespace: true,
-    write: false,
+    // Node prints the whole line of an uncaught error.
+    lineLimit: 200,
+    footer: { js: TYPE_NAMES },
     plugins: [lessToParse, lazyProviders],
     // Use yaml's ES modules, from which the bundler can remove unused code.
     alias: { yaml: "./node_modules/yaml/browser/index.js" },
   });
-  const [{ text }] = outputFiles;
-  // Node reads the names of exports for ES modules from this statement, which a second pass removes.
-  const [names] = /0&&\(module\.exports=\{[^}]*\}\);/.exec(text) ?? [];
-  // Line breaks make stack traces useful.
-  writeFileSync(join(ROOT, "build/index.js"), `${transformSync(text, { platform: "node" }).code}${TYPE_NAMES}${names}\n`);
   return Object.keys(metafile.inputs);
 }
 
