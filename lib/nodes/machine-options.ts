@@ -51,6 +51,7 @@ export interface MachineOptions extends CommonMachineOptions {
 
   /**
    * Size of the encrypted root disk in whole GiB, at least the size of the image. The disk is deleted with the instance.
+   * A deployment enlarges the disk of a fixed machine in place, but its file system grows only at the next boot.
    *
    * @default Size.gibibytes(20)
    */

@@ -348,7 +348,8 @@ export interface TraefikDiscoveryOptions extends MachineOptions, DaemonProcessPr
 
   /**
    * Additional command-line flags, such as `{ "metrics.prometheus": "true" }`. Empty text passes only the name. The library does not check their
-   * values. A flag that has a typed property, or that the library sets, is an error.
+   * values. A flag that has a typed property, or that the library sets, is an error. Synthesis does not notice a misspelled
+   * option of a tracer, a certificate resolver, or a different provider.
    *
    * Use the flags of your version. Traefik 2 gets them in its file. The process of `publicHttps` gets those for logs, metrics, tracing,
    * plugins, `serversTransport`, and `entryPoints.public.transport`. Traefik 1.7 also accepts 2.11's flag

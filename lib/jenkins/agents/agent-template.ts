@@ -78,8 +78,9 @@ export interface JenkinsAgentTemplate extends TemplateOptions {
    * Docker containerizer. Synthesis warns about the others.
    *
    * If the entry point cannot run the command, the first agent after each start of Jenkins fails with the status 127. To keep
-   * your entry point, end it with `exec sh -c "$1"`. Builds run as the image's user. Without `tls`, an image that keeps its entry
-   * point must run as root, or with the user ID of `agentUser`.
+   * your entry point, end it with `exec sh -c "$1"`. With `tls`, the command has several parts, so `sh -c "exec $1"` fails.
+   * Builds run as the image's user. Without `tls`, an image that keeps its entry point must run as root, or with the user ID
+   * of `agentUser`.
    *
    * @default - agents run directly on the machine
    */
