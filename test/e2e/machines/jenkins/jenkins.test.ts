@@ -118,6 +118,8 @@ function describeJenkins(isClosed: boolean): void {
       expect(await jenkins.result("/job/hello/1")).toBe("SUCCESS");
       expect(await jenkins.result(build)).toMatch(/^(FAILURE|ABORTED)$/);
       await expectNoBuildAgents();
+      // Jenkins writes its report every five seconds, so the last one can be from its start.
+      await eventually(30, () => onJenkins("! grep 'still starting' /var/lib/jenkins/mesos-constructs-health.json"));
       expect(await problems(session)).toEqual([expect.stringContaining("these plugins have not loaded: instance-identity")]);
     });
     return;
