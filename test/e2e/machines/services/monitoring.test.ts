@@ -251,6 +251,15 @@ describeMachines("a real Prometheus and a real Telegraf", () => {
     printFigure(`the alert fired ${Math.round((Date.now() - start) / 1000)} s after the application's deployment`);
   });
 
+  observe("raises an alert when the running master has logged that it cannot write", async () => {
+    expect(await valuesBy("instance", "registrar_health_failing")).toEqual({ "node-1": 0 });
+
+    // A single master has no other replica to lose, so the test writes the line. Mesos names all its logs alike.
+    await node.run(`log=$(readlink -f /var/log/mesos/mesos-master.INFO | sed s/INFO/ERROR/)
+      echo 'E20270104 20:41:17.000001  4711 registrar.cpp:567] Registrar aborting: version mismatch' >> "$log"`);
+    await eventually(120, async () => expect(await alerts()).toContain("MesosLeaderCannotWrite"));
+  });
+
   observe("fires an alert when the master stops", async () => {
     const start = Date.now();
     await node.run("systemctl stop mesos-master");
@@ -261,7 +270,7 @@ describeMachines("a real Prometheus and a real Telegraf", () => {
     const { alerts: firing } = await api<{ alerts: Array<{ annotations: { description: string } }> }>("alerts");
 
     expect(firing.map(({ annotations }) => annotations.description)).toContain(
-      `Mesos cluster ${CLUSTER}: No master leads, so no task can start. Run \`npx --no-install mesos-constructs status\`.`,
+      `Mesos cluster ${CLUSTER}: No master leads, so no task can start. Run \`./mesos status\`.`,
     );
   });
 });
