@@ -42,10 +42,13 @@ interface Events {
 
 /** The lines that the real services log when they win an election. */
 const ELECTED = {
-  Marathon: "As new leader running the driver",
-  Masters: "Elected as the leading master",
-  ZooKeeper: "LEADING - LEADER ELECTION TOOK",
+  Marathon: /As new leader running the driver/,
+  Masters: /Elected as the leading master/,
+  ZooKeeper: /LEADING - LEADER ELECTION TOOK/,
 };
+
+/** The lines that a real agent logs for a drain: the first if it has tasks, and the second if it is idle. */
+const DRAINED = /Initiating drain with DrainConfig|Received DrainConfig/;
 
 const stackWithContent: typeof platformStack = (vendor, files) => (settings: Settings, ssh) => {
   const stack = platformStack(vendor, files)(settings, ssh);
@@ -148,10 +151,10 @@ async function loggedSince(seconds: number, machines: readonly Machine[]): Promi
   const restarts = journals.flatMap(({ hostname, text }) =>
     [...text.matchAll(/^Stopping ([\w-]+)\.service/gm)].map(([, service]) => `${hostname} ${service}`),
   );
-  const hasLogged = (line: string) => journals.filter(({ text }) => text.includes(line)).map(({ hostname }) => hostname);
+  const hasLogged = (line: RegExp) => journals.filter(({ text }) => line.test(text)).map(({ hostname }) => hostname);
   return {
     restarts: restarts.sort(),
-    drains: hasLogged("Initiating drain with DrainConfig").sort(),
+    drains: hasLogged(DRAINED).sort(),
     elections: Object.entries(ELECTED).flatMap(([service, line]) => (hasLogged(line).length > 0 ? service : [])),
   };
 }
