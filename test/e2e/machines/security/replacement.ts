@@ -69,7 +69,7 @@ export function describeReplacement(props: () => ReplacementProps): void {
       "no scheduled backup",
       "its loss would cost the quorum of the masters and the quorum of ZooKeeper",
     ]);
-    // The agent logs its disk usage once a minute, so a later test looks at this.
+    // A later test looks at this full disk.
     await machine(AGENT).run(
       "cd /var/lib/mesos && mountpoint . && fallocate -l $(($(stat -f -c '%f * %S - %b * %S / 8' .))) filler",
     );
@@ -112,7 +112,7 @@ export function describeReplacement(props: () => ReplacementProps): void {
     await eventually(180, async () => {
       const { problems } = await status(run, 0);
       const ofAgent = problems.filter(({ subject }) => subject === AGENT).map(({ what }) => what);
-      expect(ofAgent.sort()).toEqual(["outdated: image ami-1 -> ami-2", "workDir is at least 80% full"]);
+      expect(ofAgent.sort()).toEqual(["/var/lib/mesos is at least 80% full", "outdated: image ami-1 -> ami-2"]);
     });
     expect(await replace(run, AGENT)).toContain("Replaced 1 machine.");
     expect(operator.replaced.slice(1)).toEqual([AGENT]);
