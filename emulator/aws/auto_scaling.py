@@ -4,10 +4,10 @@ Emulated instances do not boot. They are in service at once, without lifecycle h
 fails only if the KMS key of its disk is disabled, or if the group has suspended its launches.
 """
 
-import ipaddress
 import uuid
 from typing import Any
 
+from addresses import last_free_address
 from moto.autoscaling.exceptions import AutoscalingClientError
 from moto.autoscaling.models import (
     ASG_NAME_TAG,
@@ -156,11 +156,6 @@ def run_instance(group: FakeAutoScalingGroup, data: Record, tags: dict[str, str]
     ec2 = group.ec2_backend
     taken = [state.instance.subnet_id for state in group.instance_states]
     subnet = ec2.get_subnet(min(group.vpc_zone_identifier.split(","), key=taken.count))
-    # Assign addresses from the end of the subnet, because named machines can have fixed addresses at the start.
-    used = {interface.private_ip_address for interface in ec2.enis.values()}
-    # A terminated instance can still be shutting down.
-    used |= {instance.private_ip for instance in ec2.all_instances()}
-    address = next(str(ip) for ip in reversed(list(ipaddress.ip_network(subnet.cidr_block).hosts())) if str(ip) not in used)
     reservation = ec2.run_instances(
         data["ImageId"],
         1,
@@ -173,7 +168,7 @@ def run_instance(group: FakeAutoScalingGroup, data: Record, tags: dict[str, str]
         security_group_ids=data["NetworkInterfaces"][0]["Groups"],
         block_device_mappings=data["BlockDeviceMappings"],
         subnet_id=subnet.id,
-        private_ip=address,
+        private_ip=last_free_address(subnet),
         tags={"instance": {**tags, ASG_NAME_TAG: group.name}},
     )
     instance = reservation.instances[0]

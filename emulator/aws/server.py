@@ -40,6 +40,7 @@ boto3.Session = functools.cache(boto3.Session)
 import auto_scaling
 import service_quotas
 import teams
+from addresses import used_addresses
 from moto import backends
 from moto.core import responses
 from moto.ec2.exceptions import EC2ClientError
@@ -254,8 +255,7 @@ def modification_changes_something(modify: Callable[..., Any], self: EC2Response
 def interface_has_an_address_of_its_subnet(create, self):
     """moto accepts any address, even one that is outside the subnet, reserved, or in use. Its random choice can be any of these too."""
     subnet = self.ec2_backend.get_subnet(self.params["SubnetId"])
-    enis = self.ec2_backend.enis.values()
-    used = {ip["PrivateIpAddress"] for eni in enis if eni.subnet is subnet for ip in eni.private_ip_addresses}
+    used = used_addresses(subnet)
     # AWS reserves the first four addresses and the last.
     usable = [str(ip) for ip in itertools.islice(ipaddress.ip_network(subnet.cidr_block).hosts(), 3, None)]
     wanted = [ip["PrivateIpAddress"] for ip in self.params.get("PrivateIpAddresses", [])]

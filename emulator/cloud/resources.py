@@ -8,6 +8,7 @@ import re
 from collections.abc import Iterator
 from typing import Any
 
+from addresses import last_free_address
 from model import Interface, Machine, Record, Rule, Vpc, ec2_hostname
 from moto.ec2.models import ec2_backends
 from moto.elbv2.models import elbv2_backends
@@ -90,12 +91,9 @@ def load_balancers() -> Iterator[tuple[Any, Any]]:
 
 @functools.cache
 def address_of(balancer: Any) -> str:
-    """A load balancer has one address here. It is at the end of a subnet, where a later machine is least likely to ask for it."""
+    """A load balancer has one address here, in its first subnet."""
     subnet = balancer.subnets[0]
-    taken = {*subnet._subnet_ips, *(each.private_ip_address for each in subnet.ec2_backend.enis.values())}
-    from_the_end = (str(subnet.cidr[-offset]) for offset in range(2, subnet.cidr.num_addresses))
-
-    address = next(each for each in from_the_end if each not in taken)
+    address = last_free_address(subnet)
     subnet.request_ip(address, balancer)
     return address
 
