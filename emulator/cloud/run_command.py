@@ -74,17 +74,19 @@ def execute(command: str, machine: LocalInstance, parameters: Json) -> dict[str,
     """The script runs in a unit of the machine. Its files are on the root disk, where they outlast a reboot that it starts."""
     folder = f"/var/lib/amazon/ssm/{command}"
     files = machine.folder / "files/root" / folder.lstrip("/")
-    script = f"sh {folder}/script > {folder}/stdout 2> {folder}/stderr"
+    # systemd counts SIGTERM as a success, so only the script's own status decides.
+    wrapper = f"sh {folder}/script > {folder}/stdout 2> {folder}/stderr\necho $? > {folder}/status\n"
     unit = f"--unit=ssm-{command} --property=KillMode=process --property=IgnoreSIGPIPE=no --setenv=LANG=C.UTF-8"
     seconds = int(parameters.get("executionTimeout", [3600])[0])
     try:
         files.mkdir(0o700, parents=True)
         (files / "script").write_text("\n".join(parameters["commands"]) + "\n")
+        # As an argument, a reload of systemd before the unit's start would change its special characters.
+        (files / "wrapper").write_text(wrapper)
     except OSError as error:
         return {"Status": "Failed", "StandardErrorContent": str(error)}
     begun = time.monotonic()
-    # systemd counts SIGTERM as a success, so only the script's own status decides.
-    machine.run(f"systemd-run --quiet --wait --collect {unit} sh -c '{script}; echo $? > {folder}/status'", seconds)
+    machine.run(f"systemd-run --quiet --wait --collect {unit} sh {folder}/wrapper", seconds)
     status = int(text_of(files / "status") or -1)
     is_late = status == -1 and time.monotonic() - begun >= seconds
     if is_late:

@@ -1,8 +1,5 @@
-import { join } from "path";
-import { PROJECT } from "../../scripts/embedded-aws/folders";
-import { pythonWithMoto } from "../../scripts/embedded-aws/python";
 import { savedDirectory } from "../support/inputs/user-files";
-import { output } from "../support/tools";
+import { runCloudScript } from "./cloud-script";
 
 const DIGEST = "1".repeat(64);
 const MANIFEST_TYPE = "application/vnd.oci.image.index.v1+json";
@@ -15,12 +12,7 @@ beforeAll(() => {
     "index.json": JSON.stringify({ manifests: [image] }),
     [`blobs/sha256/${DIGEST}`]: JSON.stringify({ mediaType: MANIFEST_TYPE }),
   });
-  const env = {
-    PATH: process.env.PATH,
-    HOME: layout,
-    PYTHONPATH: ["aws", "cloud", "machines"].map((each) => join(PROJECT, "emulator", each)).join(":"),
-  };
-  seen = JSON.parse(output(pythonWithMoto(), [join(__dirname, "gateway-client.py"), layout], { env }));
+  seen = runCloudScript("gateway-client.py", layout);
 }, 180_000);
 
 test("a machine assumes a role that trusts it, and uses S3 with that role", () => {

@@ -1,18 +1,11 @@
-import { join } from "path";
-import { PROJECT } from "../../scripts/embedded-aws/folders";
-import { pythonWithMoto } from "../../scripts/embedded-aws/python";
-import { output, temporaryFolder } from "../support/tools";
+import { temporaryFolder } from "../support/tools";
+import { runCloudScript } from "./cloud-script";
 
-const home = temporaryFolder();
+const folder = temporaryFolder();
 let seen: Record<string, unknown>;
 
 beforeAll(() => {
-  const env = {
-    PATH: process.env.PATH,
-    HOME: home,
-    PYTHONPATH: ["aws", "cloud", "machines"].map((each) => join(PROJECT, "emulator", each)).join(":"),
-  };
-  seen = JSON.parse(output(pythonWithMoto(), ["-B", join(__dirname, "shared-subnet.py")], { env }));
+  seen = runCloudScript("shared-subnet.py", folder);
 }, 180_000);
 
 test("load balancers and the machines of a group get different addresses, in either order", () => {
