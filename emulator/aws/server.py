@@ -9,7 +9,6 @@ parent.
 import base64
 import functools
 import io
-import ipaddress
 import itertools
 import json
 import logging
@@ -40,7 +39,7 @@ boto3.Session = functools.cache(boto3.Session)
 import auto_scaling
 import service_quotas
 import teams
-from addresses import used_addresses
+from addresses import usable_addresses, used_addresses
 from moto import backends
 from moto.core import responses
 from moto.ec2.exceptions import EC2ClientError
@@ -256,8 +255,7 @@ def interface_has_an_address_of_its_subnet(create, self):
     """moto accepts any address, even one that is outside the subnet, reserved, or in use. Its random choice can be any of these too."""
     subnet = self.ec2_backend.get_subnet(self.params["SubnetId"])
     used = used_addresses(subnet)
-    # AWS reserves the first four addresses and the last.
-    usable = [str(ip) for ip in itertools.islice(ipaddress.ip_network(subnet.cidr_block).hosts(), 3, None)]
+    usable = usable_addresses(subnet)
     wanted = [ip["PrivateIpAddress"] for ip in self.params.get("PrivateIpAddresses", [])]
     for ip in wanted:
         if ip not in usable:

@@ -9,6 +9,7 @@ import boto3
 import resources
 from botocore.exceptions import ClientError
 from moto import mock_aws
+from moto.ec2.exceptions import EC2ClientError
 from project import ACCESS_KEY
 
 
@@ -45,11 +46,37 @@ def add_interface(subnet: str, address: str) -> str:
     return "created"
 
 
-with mock_aws():
-    client = client_of("ec2")
-    vpc = client.create_vpc(CidrBlock="10.20.0.0/16")["Vpc"]["VpcId"]
-    shared = client.create_subnet(VpcId=vpc, CidrBlock="10.20.0.0/24")["Subnet"]["SubnetId"]
+def add_subnet(block: str) -> str:
+    ec2 = client_of("ec2")
+    vpc = ec2.create_vpc(CidrBlock="10.20.0.0/16")["Vpc"]["VpcId"]
+    return ec2.create_subnet(VpcId=vpc, CidrBlock=block)["Subnet"]["SubnetId"]
 
+
+def delete_balancer(name: str) -> None:
+    elb = client_of("elbv2")
+    (balancer,) = elb.describe_load_balancers(Names=[name])["LoadBalancers"]
+    elb.delete_load_balancer(LoadBalancerArn=balancer["LoadBalancerArn"])
+
+
+def fill(subnet: str) -> list[str]:
+    """The addresses of load balancers, and then the error of the first that gets none."""
+    answers = []
+    try:
+        while True:
+            answers.append(add_balancer(f"filler-{len(answers)}", subnet))
+    except EC2ClientError as error:
+        return [*answers, error.code]
+
+
+with mock_aws():
+    shared = add_subnet("10.20.0.0/24")
     seen = {"earlierBalancer": add_balancer("earlier", shared), "machines": add_group(shared), "laterBalancer": add_balancer("later", shared)}
+
     seen["interfaceAtBalancer"] = add_interface(shared, seen["earlierBalancer"])
+    delete_balancer("earlier")
+    seen["interfaceAtDeletedBalancer"] = add_interface(shared, seen["earlierBalancer"])
+
+    add_interface(shared, "10.20.0.250")
+    seen["inOtherVpc"] = add_balancer("other", add_subnet("10.20.0.0/24"))
+    seen["inSmallSubnet"] = fill(add_subnet("10.20.1.0/28"))
     print(json.dumps(seen))
