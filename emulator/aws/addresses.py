@@ -28,7 +28,7 @@ def last_free_address(subnet: Subnet) -> str:
     taken = {interface.private_ip_address for interface in ec2.enis.values()}
     # A terminated instance can still be shutting down.
     taken |= {instance.private_ip for instance in ec2.all_instances()}
-    # These include the addresses of deleted load balancers, which moto refuses to assign again.
+    # Subnets keep the addresses of deleted load balancers too, and moto refuses to assign those again.
     taken |= {address for each in ec2.describe_subnets() for address in each._subnet_ips}
 
     for address in reversed(usable_addresses(subnet)):

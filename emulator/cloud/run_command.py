@@ -81,7 +81,7 @@ def execute(command: str, machine: LocalInstance, parameters: Json) -> dict[str,
     try:
         files.mkdir(0o700, parents=True)
         (files / "script").write_text("\n".join(parameters["commands"]) + "\n")
-        # This is a file, because systemd corrupts `;` and `$` in an argument if it reloads before the unit starts.
+        # The wrapper is a file, because systemd corrupts `;` and `$` in an argument if it reloads before the unit starts.
         (files / "wrapper").write_text(wrapper)
     except OSError as error:
         return {"Status": "Failed", "StandardErrorContent": str(error)}

@@ -7,6 +7,13 @@ import { FailureWithOutput } from "../../scripts/acceptance-app/shell";
 export const RUN = "run-0123456789";
 export const ACCOUNT = "123456789012";
 export const OWN_TAGS = [{ Key: RUN_TAG, Value: RUN }];
+export const PLACE = {
+  run: RUN,
+  account: ACCOUNT,
+  region: "eu-west-1",
+  zones: ["eu-west-1a", "eu-west-1b", "eu-west-1c"],
+  usesDebian: false,
+};
 
 export interface Fakes {
   readonly options?: Partial<Options>;

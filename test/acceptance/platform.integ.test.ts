@@ -4,7 +4,7 @@ import { alarmPrefix } from "../../scripts/acceptance-app/checks/alarms";
 import { iamMarkOf } from "../../scripts/acceptance-app/clean-up/other-kinds";
 import * as names from "../../scripts/acceptance-app/platform/settings";
 import { Platform } from "../../scripts/acceptance-app/platform/stack";
-import { ACCOUNT, RUN } from "./fake-context";
+import { ACCOUNT, PLACE, RUN } from "./fake-context";
 
 /** If the library creates a new type, teach it to scripts/acceptance-app/clean-up, unless it disappears with one of these. */
 const REMOVED_TYPES = `autoscaling_group autoscaling_policy autoscaling_schedule cloudwatch_event_rule cloudwatch_metric_alarm
@@ -15,15 +15,8 @@ const REMOVED_TYPES = `autoscaling_group autoscaling_policy autoscaling_schedule
   volume_attachment vpc vpc_dhcp_options vpc_dhcp_options_association vpc_endpoint vpc_security_group_egress_rule
   vpc_security_group_ingress_rule`.split(/\s+/);
 
-const place = {
-  run: RUN,
-  account: ACCOUNT,
-  region: "eu-west-1",
-  zones: ["eu-west-1a", "eu-west-1b", "eu-west-1c"],
-  usesDebian: false,
-};
 const edits = { hasSpotPool: true, hasLoad: true, breaksWorkers: true, hasWeightedRecords: true, wakeTime: 0, hasFeatures: true };
-const synthesize = (chosen: names.Edits) => Testing.synth(new Platform(Testing.app(), { ...place, ...chosen }), true);
+const synthesize = (chosen: names.Edits) => Testing.synth(new Platform(Testing.app(), { ...PLACE, ...chosen }), true);
 const text = synthesize({ ...edits, hasShop: true, hasEarlyPool: true, hasLaterPool: true });
 const { provider, resource } = JSON.parse(text);
 const first = JSON.parse(synthesize({}));

@@ -22,7 +22,7 @@ def on_root_disk(text: str) -> str:
 
 
 def run_after_reload(systemd_run: str, _seconds: int) -> None:
-    """systemd 252 escapes these characters in the file of a transient unit, and keeps the backslashes when it reads that file again."""
+    """systemd 252 escapes `;` and `$` in the file of a transient unit, and keeps the backslashes when it reads that file again."""
     words = [word for word in shlex.split(systemd_run)[1:] if not word.startswith("--")]
     for file in FOLDER.rglob("*"):
         if file.is_file():

@@ -1,19 +1,11 @@
 import { Testing } from "cdktf";
 import { Edits } from "../../../../scripts/acceptance-app/platform/settings";
 import { Platform } from "../../../../scripts/acceptance-app/platform/stack";
-import { ACCOUNT, RUN } from "../../../acceptance/fake-context";
+import { PLACE } from "../../../acceptance/fake-context";
 import { Synthesized } from "../../../support/cluster";
 import { describeWithAws } from "../../../support/embedded-aws";
 import { Terraform } from "../../../support/terraform/terraform";
 import { temporaryFolder } from "../../../support/tools";
-
-const PLACE = {
-  run: RUN,
-  account: ACCOUNT,
-  region: "eu-west-1",
-  zones: ["eu-west-1a", "eu-west-1b", "eu-west-1c"],
-  usesDebian: false,
-};
 
 /** A local run leaves out most of these checks, so a user would be the first to see a plan that refuses them. */
 const DEPLOYMENTS: Array<[check: string, edits: Edits]> = [
@@ -35,7 +27,7 @@ describeWithAws("the platform of scripts/acceptance", (aws) => {
   let terraform: Terraform;
   let deployed: Edits = {};
 
-  /** No machine boots, so the steps do nothing. */
+  /** No machine boots, so the stack is applied without its provisioners. */
   function deploy(edits: Edits): Promise<string> {
     deployed = { ...deployed, ...edits };
     const { json } = Synthesized.of(new Platform(Testing.app(), { ...PLACE, ...deployed }));
