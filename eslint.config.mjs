@@ -11,7 +11,7 @@ const PURE_BASE = ["core", "bundler", "machine", "settings", "contracts"];
 const BASE = [...PURE_BASE, "terraform", "properties"];
 
 /** What the components that run on machines may import. */
-const ON_NODES = [...BASE, "packages", "remote", "network", "nodes"];
+const ON_NODES = [...BASE, "packages", "migrations", "remote", "network", "nodes"];
 
 /** What the components that run on Mesos may import. */
 const ON_MESOS = [...ON_NODES, "zookeeper", "mesos", "workloads", "frameworks"];
@@ -29,13 +29,14 @@ const MAY_IMPORT = {
   terraform: ["core", "bundler", "machine", "contracts"],
   properties: ["core", "terraform"],
   record: ["core", "contracts", "terraform"],
-  remote: [...PURE_BASE, "terraform"],
-  network: [...BASE, "record"],
-  nodes: [...BASE, "cloud-init", "in-place-update", "packages", "record", "remote", "network"],
+  migrations: [...PURE_BASE, "terraform", "record"],
+  remote: [...PURE_BASE, "terraform", "migrations"],
+  network: [...BASE, "record", "migrations"],
+  nodes: [...BASE, "cloud-init", "in-place-update", "packages", "record", "migrations", "remote", "network"],
   "archive-builder": [...ON_NODES, "cloud-init"],
   zookeeper: ON_NODES,
   mesos: [...ON_NODES, "record", "zookeeper"],
-  workloads: [...BASE, "remote", "record", "network", "nodes", "mesos"],
+  workloads: [...BASE, "remote", "record", "migrations", "network", "nodes", "mesos"],
   frameworks: [...ON_NODES, "zookeeper", "mesos"],
   marathon: [...ON_MESOS, "record"],
   metronome: ON_MESOS,

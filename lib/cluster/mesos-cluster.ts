@@ -5,6 +5,7 @@ import { JenkinsMesos } from "../jenkins";
 import { MarathonApplication, MarathonService } from "../marathon";
 import { ClusterSecurity, MesosAgentPool, MesosAgentPoolOptions, MesosMasters } from "../mesos";
 import { MetronomeJob, MetronomeService } from "../metronome";
+import { markPartOfMesosCluster } from "../migrations/cluster-parts";
 import { MesosMetrics, MetricsDestination } from "../monitoring";
 import { ClusterNetwork, IClusterNetwork } from "../network";
 import { DefaultSetting, MachineDefaults, NodeGroup } from "../nodes";
@@ -103,15 +104,16 @@ export class MesosCluster extends Construct implements IMesosCluster {
     this.marathon = this.createMarathon();
     this.traefik = this.createTraefik();
     this.metrics = this.createMetrics();
+    [this.nodes, this.zooKeeper, this.masters, this.marathon, this.traefik].forEach(markPartOfMesosCluster);
 
     if (this.props.metronome !== undefined) {
-      this.metronomeService = this.createMetronome();
+      this.metronomeService = markPartOfMesosCluster(this.createMetronome());
     }
   }
 
   /** Metronome, which runs the jobs. It is created on first use. */
   public get metronome(): MetronomeService {
-    return (this.metronomeService ??= this.createMetronome());
+    return (this.metronomeService ??= markPartOfMesosCluster(this.createMetronome()));
   }
 
   /**
@@ -169,7 +171,7 @@ export class MesosCluster extends Construct implements IMesosCluster {
     const machines = options.nodes === undefined ? { size, hostnamePrefix: this.hostnamePrefix(nameIn(this, id)) } : {};
     const pool = new MesosAgentPool(this, id, { ...machines, ...options, masters: this.masters });
     guardHostnames(pool, options, (name) => this.hostnamePrefix(name));
-    return pool;
+    return markPartOfMesosCluster(pool);
   }
 
   /**
@@ -185,7 +187,7 @@ export class MesosCluster extends Construct implements IMesosCluster {
     const jenkins = new JenkinsMesos(this, id, { ...machine, ...jenkinsProps(this.masters, nameIn(this, id), options) });
     guardHostnames(jenkins, options, (name) => this.hostnamePrefix(name));
     guardJenkins(jenkins, options);
-    return jenkins;
+    return markPartOfMesosCluster(jenkins);
   }
 
   /** A company's defaults take precedence over the cluster's. */
