@@ -4,6 +4,7 @@ import { Warnings } from "../core/warnings";
 import { JenkinsMesos } from "../jenkins";
 import { MarathonApplication, MarathonService } from "../marathon";
 import { ClusterSecurity, MesosAgentPool, MesosAgentPoolOptions, MesosMasters } from "../mesos";
+import { ClusterNames } from "../mesos/masters/cluster-prefix";
 import { MetronomeJob, MetronomeService } from "../metronome";
 import { markPartOfMesosCluster } from "../migrations/cluster-parts";
 import { MesosMetrics, MetricsDestination } from "../monitoring";
@@ -94,8 +95,6 @@ export class MesosCluster extends Construct implements IMesosCluster {
     this.zooKeeper = new ZooKeeperEnsemble(this, "ZooKeeper", { ...this.props.zooKeeper, nodes: this.nodes });
     this.masters = this.createMasters();
     defaults.applyTo(this.masters);
-    // The cluster has chosen these settings for its parts, unless the user has turned them off.
-    Warnings.of(this.masters).acknowledge("missing-protections");
     this.agents = this.addAgentPool("Agents", this.props.agents);
     if (this.props.trial !== true && this.props.agents?.scaling === undefined) {
       warnAboutSingleAgent(this.agents);
@@ -226,12 +225,12 @@ export class MesosCluster extends Construct implements IMesosCluster {
 
   private createMasters(): MesosMasters {
     const { name, taskLogs, masters: options } = this.props;
-    const logs = taskLogs ?? options?.taskLogs;
+    ClusterNames.of(this).byId.set("Masters", name);
     return new MesosMasters(this, "Masters", {
       cluster: name,
-      security: ClusterSecurity.closed({ parameters: `/mesos/${name}` }),
+      security: ClusterSecurity.closed(),
       ...options,
-      taskLogs: logs && { logGroupPrefix: `/mesos/${name}`, ...logs },
+      taskLogs: taskLogs ?? options?.taskLogs,
       agentDefaults: {
         instanceType: this.size.instanceType,
         zoneAware: true,

@@ -2,7 +2,6 @@ import { Construct } from "constructs";
 import { checkLater } from "../core/check-later";
 import { warn, warnAll } from "../core/warnings";
 import { IMesosAgentPool } from "../mesos/cluster";
-import { Protections } from "../mesos/protections";
 import { blockedPorts } from "../network/security-groups/blocked-ports";
 import { INodes } from "../nodes/nodes";
 import { warnAboutDiscontinuedRepository } from "../packages/package-repository";
@@ -34,10 +33,6 @@ export function warnAboutSettings(jenkins: Construct, nodes: INodes, { model, pr
   if (masters._security.closed !== undefined && model.tls === undefined) {
     warn(jenkins, "jenkins-without-tls", plainHttpWarning(model.version, model.cloud.plugin));
   }
-  Protections.of(masters).add(jenkins, () => [
-    masters._security.closed === undefined &&
-      model.tls === undefined && { property: "tls: JenkinsTls.fromCertificate(...)", risk: "it takes passwords over plain HTTP" },
-  ]);
 }
 
 /** Finds what would keep builds from running on the pools. Certain failures are errors. */

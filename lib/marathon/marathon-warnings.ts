@@ -1,7 +1,6 @@
 import { checkLater } from "../core/check-later";
 import { warn, warnAll } from "../core/warnings";
 import { warnAboutReplacements } from "../mesos/operator-api/leaving-agents";
-import { isSecuredByHand, Protections, RESTART_FOR_SECRETS } from "../mesos/protections";
 import { warnAboutDiscontinuedRepository } from "../packages/package-repository";
 import { javaOptsWarnings } from "../settings/overridden-options";
 import { warnAboutLaunchTimeout } from "../workloads/launch-timeout";
@@ -33,18 +32,5 @@ export function warnAboutMarathon(service: MarathonService, { model, props, secr
 
   checkLater(service, () => ({ warnings: secrets.isUsed ? secretsInLog(model) : [] }));
   warnAboutReplacements(service, masters);
-  Protections.of(masters).add(service, () => [
-    isSecuredByHand(masters) &&
-      props.httpCredentials === undefined && { property: "httpCredentials", risk: "every client of its API can start tasks" },
-    props.resilientApplications === undefined && {
-      property: "resilientApplications: true",
-      risk: "an election during a release can kill all instances of an application",
-    },
-    props.options?.mesosRole === undefined && {
-      property: 'options: { mesosRole: "marathon" }',
-      risk: "it cannot reserve persistent volumes, and a running framework cannot easily change its role",
-    },
-    props.readyForSecrets === undefined && !secrets.isUsed && RESTART_FOR_SECRETS,
-  ]);
   warnAboutLaunchTimeout(service, "options.taskLaunchTimeout", props.options?.taskLaunchTimeout);
 }

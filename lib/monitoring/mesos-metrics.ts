@@ -5,7 +5,6 @@ import { lastingPath } from "../core/lasting-path";
 import { Lazy, TerraformStack } from "../core/terraform";
 import { warn } from "../core/warnings";
 import { IMesosMasters } from "../mesos/cluster";
-import { Protections } from "../mesos/protections";
 import { Connections } from "../network/security-groups/connections";
 import { INodes } from "../nodes/nodes";
 import { checkProperties } from "../properties/check-properties";
@@ -80,28 +79,10 @@ export class MesosMetrics extends Construct {
     this.warnAboutAlarms(props);
   }
 
-  private warnAboutAlarms({ masters, alarms }: MesosMetricsProps): void {
+  private warnAboutAlarms({ alarms }: MesosMetricsProps): void {
     if (alarms !== undefined && alarms.alarmActions === undefined) {
       warn(this, "alarms-without-actions", "the alarms notify nobody; set alarmActions to a list with the ARN of an SNS topic");
     }
-
-    const protections = Protections.of(masters);
-    protections.hasMetrics = true;
-    protections.add(this, () => [
-      // Prometheus and Graphite have their own alerts.
-      alarms === undefined &&
-        this.model.prometheus === undefined &&
-        this.model.graphites.length === 0 && {
-          property: "alarms: { alarmActions, agentDisks: true }",
-          risk: "nobody hears of a failure",
-        },
-      alarms !== undefined &&
-        alarms.agentDisks === undefined && {
-          property: "agentDisks: true",
-          place: "alarms",
-          risk: "no alarm reports an agent's full disk or stopped Docker",
-        },
-    ]);
   }
 
   private requireMachines(): void {

@@ -1,7 +1,6 @@
 import { Construct } from "constructs";
 import { checkLater } from "../core/check-later";
 import { warn } from "../core/warnings";
-import { Protections } from "../mesos/protections";
 import { checkRealZones } from "../nodes/aws/zone-checks";
 import { INodes } from "../nodes/nodes";
 import { UpgradeGuard } from "../record/upgrade-guard";
@@ -22,13 +21,6 @@ export function warnAboutSettings(
   checkLater(traefik, () => ({ warnings: flagWarnings(model, definitions) }));
   warnAboutDefaults(traefik, nodes, model, props);
   guardTemplate(traefik, props);
-  Protections.of(props.marathon.masters).add(traefik, () => [
-    nodes._machines.isInAws &&
-      props.loadBalancer === undefined && {
-        property: "loadBalancer: true",
-        risk: "its names keep the address of a lost machine",
-      },
-  ]);
 
   if (props.marathonTls !== undefined && model.endpoints.some((url) => url.startsWith("http://"))) {
     const fix =

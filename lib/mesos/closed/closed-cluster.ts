@@ -9,7 +9,12 @@ import { MesosTls } from "../security/mesos-tls";
 import type { SecuritySettings } from "../security/security-model";
 import { ClosedClusterOptions, ClosingStep } from "./cluster-security";
 
-/** The secrets and settings of a cluster with `ClusterSecurity.closed()`. */
+/** The options of `ClusterSecurity.closed()` with their defaults. */
+export interface ClosedSettings extends ClosedClusterOptions {
+  readonly parameters: string;
+}
+
+/** The secrets and settings of a hardened cluster. */
 export class ClosedCluster {
   /** Whether the cluster refuses clients without credentials. It does not during the steps that close a running cluster. */
   public readonly isEnforced: boolean;
@@ -33,7 +38,7 @@ export class ClosedCluster {
 
   public constructor(
     path: string,
-    public readonly options: ClosedClusterOptions,
+    public readonly options: ClosedSettings,
     private readonly given: SecuritySettings,
   ) {
     this.isEnforced = options.step === undefined;

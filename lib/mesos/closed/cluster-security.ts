@@ -17,12 +17,13 @@ export interface ClosedClusterOptions {
   /**
    * Prefix of all secrets in the Parameter Store. Use a different prefix for each cluster. Plans refuse to change it.
    *
-   * A `MesosCluster` has `/mesos/<name>`, such as `/mesos/prod`. Repeat that prefix if you set its `masters.security`.
+   * Clusters with the same prefix in one account and region share all secrets. Synthesis reports that if both are in one CDK app, and their
+   * providers name the same account or credentials. For different projects, the first deployment stops.
    *
-   * Clusters with the same prefix in one account and region share all secrets. Synthesis warns if both are in one CDK app, and their providers
-   * name the same account or credentials. For different projects, the first deployment stops.
+   * @default - `/mesos/` and the name of a `MesosCluster`, or `cluster` of the masters, or else their construct path, such as `/mesos/prod`.
+   * Characters other than letters, digits, `_`, `.`, and `-` become `-`. Imported masters have no default
    */
-  readonly parameters: string;
+  readonly parameters?: string;
 
   /**
    * Literal ARN of the KMS key for the secrets that `create-secrets` creates. Machines get permission to decrypt with it. Existing secrets
@@ -50,7 +51,7 @@ export interface ClosedClusterOptions {
 }
 
 /**
- * Security settings that belong together, for `security` of the masters.
+ * Security settings that belong together, for `security` of the masters. Masters without `security` are hardened.
  *
  * Your own `authentication`, `zkAuthentication`, `taskUser`, and `acls` take precedence. A hardened cluster differs from an open one in these
  * ways:
@@ -75,11 +76,11 @@ export class ClusterSecurity {
    *
    * Task groups do not start, because agents refuse their executor.
    *
-   * Agents need dedicated machines. Before you deploy, create the secrets with `npx --no-install mesos-constructs create-secrets`.
+   * This is the default. It needs AWS machines of this library, and dedicated machines for agents. The deployment creates the secrets.
    *
-   * @param options the location of the secrets
+   * @param options the location of the secrets, and the steps for a running cluster
    */
-  public static closed(options: ClosedClusterOptions): ClusterSecurity {
+  public static closed(options: ClosedClusterOptions = {}): ClusterSecurity {
     const { parameters, step, openFrameworks } = options;
     checkValue("ClusterSecurity", { parameters }, PREFIX);
     checkValue("ClusterSecurity", { step }, STEP);
@@ -90,8 +91,10 @@ export class ClusterSecurity {
         fix: "use ClosingStep.ACCEPT or ClosingStep.AUTHENTICATE, or omit it",
       });
     }
-    // Rejects names that Systems Manager does not allow.
-    Secret.fromParameter(`${parameters}/tls`);
+    if (parameters !== undefined) {
+      // Rejects names that Systems Manager does not allow.
+      Secret.fromParameter(`${parameters}/tls`);
+    }
     if (step === ClosingStep.AUTHENTICATE && openFrameworks === undefined) {
       throw new ConfigurationError("ClusterSecurity", {
         what: "ClosingStep.AUTHENTICATE requires openFrameworks, because Mesos refuses a running framework with a new principal",
@@ -108,9 +111,25 @@ export class ClusterSecurity {
     return new ClusterSecurity(options);
   }
 
+  /**
+   * Turns off hardening. The cluster has only the protections that you set one by one, such as `authentication`, `acls`, and `tls`.
+   *
+   * Without them, every task and every client that reaches the ports of Mesos can run programs as root on the agents.
+   *
+   * Choose it for existing hosts, old systems, old versions of Mesos, pods, and agents on the masters' machines. To harden a running cluster
+   * later, follow the steps of `ClosingStep`.
+   */
+  public static open(): ClusterSecurity {
+    return new ClusterSecurity(undefined);
+  }
+
   private constructor(
-    /** @internal */
-    public readonly _options: ClosedClusterOptions,
+    /**
+     * Undefined for an open cluster.
+     *
+     * @internal
+     */
+    public readonly _options: ClosedClusterOptions | undefined,
   ) {}
 }
 

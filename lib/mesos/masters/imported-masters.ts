@@ -42,7 +42,7 @@ export interface MesosMastersAttributes extends ConnectionsAttributes {
   readonly network?: IClusterNetwork;
 
   /**
-   * `security` of the masters. Agents of this app follow it. Frameworks need `authentication` with one of the masters' credentials.
+   * `security` of the masters, with their `parameters`. Agents of this app follow it. Frameworks need `authentication` with one of the masters' credentials.
    *
    * @default - the cluster is not hardened
    */
@@ -99,8 +99,8 @@ export class ImportedMasters extends Construct implements IMesosMasters {
     super(scope, id);
     markAsLibraryConstruct(this);
     const { path } = this.node;
-    const defaults = attributes.security && withDefaults<MachineDefaultsProps>(this, {});
-    this._security = resolveSecurity(path, attributes, defaults?.kmsKeyArn);
+    const defaults = attributes.security?._options && withDefaults<MachineDefaultsProps>(this, {});
+    this._security = resolveSecurity(path, attributes, { kmsKeyArn: defaults?.kmsKeyArn });
     this.zooKeeper = attributes.zooKeeper;
     this.zkUrl = `zk://${attributes.zooKeeper.connectString}${checkZkPath(path, attributes.zkPath ?? "/mesos")}`;
     this.port = checkPort(path, "port", attributes.port ?? 5050);

@@ -22,6 +22,7 @@ import { AgentRemoval } from "../operator-api/agent-removal";
 import { behindBarrier } from "../operator-api/cluster-barrier";
 import { resolveSecurity, SecurityModel } from "../security/security-model";
 import { protectZnode } from "../znode-assets";
+import { clusterPrefix } from "./cluster-prefix";
 import { MastersFacts } from "./masters-facts";
 import { MASTER_SERVICE, MesosMasterModel, resolveMasters } from "./mesos-master-model";
 import { mesosMasterRole } from "./mesos-master-role";
@@ -41,7 +42,8 @@ export function resolveSettings(
   props: MesosMastersProps,
 ): { model: MesosMasterModel; security: SecurityModel } {
   const { path } = masters.node;
-  const security = resolveSecurity(path, props, nodes._machines.kmsKeyArn);
+  const defaults = { parameters: clusterPrefix(masters, props.cluster), kmsKeyArn: nodes._machines.kmsKeyArn };
+  const security = resolveSecurity(path, props, defaults);
   const quorum = stagesIn(masters)?.groups[nodes.node.path]?.quorum ?? props.quorum;
 
   const context = {
@@ -62,6 +64,7 @@ export function resolveSettings(
 function withAuthorization(security: SecurityModel, model: MesosMasterModel, props: MesosMastersProps): SecurityModel {
   return {
     ...security,
+    isByDefault: props.security === undefined,
     hasFrameworkFlag: props.flags?.authenticateFrameworks,
     acls: {
       get acls() {

@@ -37,7 +37,8 @@ export interface MesosMastersOptions extends MesosDaemonProps {
   readonly quorum?: number;
 
   /**
-   * Name of the cluster in the web UI and in the state.
+   * Name of the cluster in the web UI and in the state. It also decides the default prefix of the secrets and of `taskLogs`, except in a
+   * `MesosCluster`. Before you rename a hardened cluster, set `parameters` of `security` to its current prefix.
    *
    * @default - no name
    */
@@ -54,7 +55,7 @@ export interface MesosMastersOptions extends MesosDaemonProps {
    * Credentials of Mesos in ZooKeeper, which prevent changes by other clients below `zkPath`. Requires Mesos 1.5 or later. Missing parents of
    * the path get the same protection, so other clients cannot create paths below them.
    *
-   * @default - none; any client that can reach ZooKeeper can take over as the leading master
+   * @default - a generated password. In an open cluster, none; any client that can reach ZooKeeper can take over as the leading master
    */
   readonly zkAuthentication?: ZkAuthentication;
 
@@ -66,25 +67,27 @@ export interface MesosMastersOptions extends MesosDaemonProps {
   readonly port?: number;
 
   /**
-   * All protections at once: `ClusterSecurity.closed()`. It replaces `tls`, and sets defaults for `authentication`, `acls`,
-   * `zkAuthentication`, and `taskUser`.
+   * Whether the cluster is hardened. Hardening replaces `tls`, and sets defaults for `authentication`, `acls`, `zkAuthentication`, and
+   * `taskUser`. With `ClusterSecurity.open()`, the cluster has only the protections that you set one by one.
    *
-   * @default - only the protections that you set one by one
+   * A running open cluster is hardened in the steps of `ClosingStep`. Plans refuse to skip one.
+   *
+   * @default ClusterSecurity.closed()
    */
   readonly security?: ClusterSecurity;
 
   /**
    * Authentication of frameworks, agents, and clients of the HTTP endpoints. Agent pools and frameworks of this library use it automatically.
    *
-   * @default - none; any client that can reach the ports has full access
+   * @default - generated credentials. In an open cluster, none; any client that can reach the ports has full access
    */
   readonly authentication?: MesosAuthentication;
 
   /**
    * TLS for the whole cluster: masters, agents, executors, and frameworks of this library. Members with and without TLS cannot communicate. To
-   * add TLS to a running cluster, use `supportDowngrade` temporarily.
+   * add TLS to a running cluster, use `supportDowngrade` temporarily. Requires `ClusterSecurity.open()`.
    *
-   * @default - no encryption
+   * @default - certificates from the cluster's own CA. In an open cluster, no encryption
    */
   readonly tls?: MesosTls;
 
@@ -95,7 +98,7 @@ export interface MesosMastersOptions extends MesosDaemonProps {
    * In a running cluster, new tasks can fail until the update has reached all machines. Tasks can still become root: without `authentication`,
    * through their agent's API, and without `acls.runTasks`, as a user with `sudo` such as `ubuntu`.
    *
-   * @default - tasks run as root, and can read all secrets of their agent
+   * @default - `tasks`. In an open cluster, tasks run as root, and can read all secrets of their agent
    */
   readonly taskUser?: string;
 

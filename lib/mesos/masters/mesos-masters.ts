@@ -111,7 +111,7 @@ export class MesosMasters extends Construct implements IMesosMasters {
     this._scheme = model.tls === undefined ? "http" : "https";
     refusePlansThatAbandonZnode(this, this.nodes, this.zooKeeper, model);
     refusePlansThatSwapSecrets(this, this.nodes, security);
-    warnAboutSettings(this, this.nodes, model, props);
+    warnAboutSettings(this, this.nodes, model);
 
     this.connections = createSecurityGroup(this, this.nodes, "Mesos masters", props.securityGroupId);
     openPorts(this, this.connections, model, props);

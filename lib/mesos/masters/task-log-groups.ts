@@ -3,10 +3,8 @@ import { logGroupSuffix } from "../../contracts/stack/task-logs";
 import { DataAwsCallerIdentity } from "../../core/aws";
 import { Duration } from "../../core/duration";
 import { ConfigurationError } from "../../core/errors";
-import { lastingPath } from "../../core/lasting-path";
 import { TerraformResource, TerraformStack } from "../../core/terraform";
 import { KMS_KEY_ARN } from "../../machine/secrets/secret";
-import { isUnresolved } from "../../machine/unresolved";
 import { KeptLogGroup } from "../../nodes/aws/kept-log-group";
 import { regionOf } from "../../nodes/aws/location";
 import { followDefaultsOf, MachineDefaults } from "../../nodes/defaults/machine-defaults";
@@ -15,6 +13,7 @@ import { literal, text } from "../../settings/value-types";
 import { followNetwork, literalRegionOfNetwork } from "../../terraform/aws-provider";
 import { restrictedTags } from "../../terraform/tags";
 import { IMesosAgentPool, IMesosMasters, lacksDocker } from "../cluster";
+import { clusterPrefix } from "./cluster-prefix";
 import { TaskLogsOptions } from "./task-logs-options";
 
 export const WRITE_LOGS = ["logs:CreateLogStream", "logs:PutLogEvents"];
@@ -113,6 +112,5 @@ function defaultPrefix(masters: IMesosMasters, clusterName: string | undefined):
       fix: "set it to the prefix of the cluster, such as /mesos/prod",
     });
   }
-  const name = clusterName === undefined || isUnresolved(clusterName) ? lastingPath(masters) : clusterName;
-  return `/mesos/${name.replace(/[^\w.-]+/g, "-")}`;
+  return clusterPrefix(masters, clusterName);
 }

@@ -1,7 +1,9 @@
+import { ConfigurationError } from "../../core/errors";
 import { checkValue } from "../../settings/check-value";
 import { FrameworkRoles } from "../acls/framework-roles";
 import { MastersAcls } from "../acls/registration";
-import { ClosedCluster } from "../closed/closed-cluster";
+import { ClosedCluster, ClosedSettings } from "../closed/closed-cluster";
+import { ClosedClusterOptions } from "../closed/cluster-security";
 import type { MesosMastersProps } from "../masters/mesos-masters-props";
 import { ClusterAuthentication } from "./mesos-authentication";
 import { MesosTls } from "./mesos-tls";
@@ -19,17 +21,25 @@ export interface SecurityModel {
   readonly hasFrameworkFlag?: boolean;
   readonly zkAuthentication?: ZkAuthentication;
   readonly taskUser?: string;
-  /** Only with the masters' `security`. */
+  /** Undefined in an open cluster. */
   readonly closed?: ClosedCluster;
+  /** Whether the masters are hardened although the program does not name `security`. Only for migrations and the hints of errors. */
+  readonly isByDefault?: boolean;
 }
 
 /** The security properties of created and imported masters. */
 export type SecuritySettings = Pick<MesosMastersProps, "security" | "authentication" | "tls" | "zkAuthentication" | "taskUser">;
 
-/** @param defaultKey ARN of the KMS key for generated secrets, unless `security` has its own */
-export function resolveSecurity(path: string, given: SecuritySettings, defaultKey?: string): SecurityModel {
+/** What hardened masters use unless `security` has its own values. */
+export interface SecurityDefaults {
+  /** The prefix of the secrets. Imported masters have none. */
+  readonly parameters?: string;
+  readonly kmsKeyArn?: string;
+}
+
+export function resolveSecurity(path: string, given: SecuritySettings, defaults: SecurityDefaults): SecurityModel {
   const options = given.security?._options;
-  const closed = options && new ClosedCluster(path, { ...options, kmsKeyArn: options.kmsKeyArn ?? defaultKey }, given);
+  const closed = options && new ClosedCluster(path, withSecurityDefaults(path, options, defaults), given);
   const { authentication, tls, zkAuthentication, taskUser } = closed?.settings ?? given;
   checkValue(path, { taskUser }, TASK_USER);
   return {
@@ -40,6 +50,17 @@ export function resolveSecurity(path: string, given: SecuritySettings, defaultKe
     tls,
     zkAuthentication: checkZkAuthentication(path, zkAuthentication),
   };
+}
+
+function withSecurityDefaults(path: string, options: ClosedClusterOptions, defaults: SecurityDefaults): ClosedSettings {
+  const { parameters = defaults.parameters, kmsKeyArn = defaults.kmsKeyArn } = options;
+  if (parameters === undefined) {
+    throw new ConfigurationError(path, {
+      what: "parameters of security is required for imported masters, because their agents read the secrets below it",
+      fix: "set it to the prefix of the cluster, such as /mesos/prod",
+    });
+  }
+  return { ...options, parameters, kmsKeyArn };
 }
 
 /** How agents and frameworks find the leading master. In a hardened cluster, only masters have the password. */
