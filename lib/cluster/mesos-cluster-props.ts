@@ -116,16 +116,16 @@ export interface MesosClusterProps {
   readonly agents?: MesosAgentPoolOptions;
 
   /**
-   * Options of Marathon. The feature `task_killing` is added to `options.enableFeatures`.
+   * Options of Marathon.
    *
-   * @default - `resilientApplications`, `readyForSecrets`, and the role `marathon`
+   * @default - those of `MarathonService`. The role is `marathon`, even without a principal
    */
   readonly marathon?: MarathonServiceOptions;
 
   /**
    * Options of Metronome. Set this, even to `{}`, when you remove the last job. Plans refuse to remove both at once.
    *
-   * @default - the first job adds Metronome, with `readyForSecrets`
+   * @default - the first job adds Metronome
    */
   readonly metronome?: MetronomeServiceOptions;
 

@@ -30,14 +30,13 @@ export interface FrameworkProps extends FrameworkOptions {
 /** Options that Marathon and Metronome have in common. */
 export interface FrameworkOptions extends MachineOptions, DaemonProcessProps, AdoptedDaemonProps {
   /**
-   * Whether to hide the variables of tasks from the framework's log and from Traefik, even while no task has a secret. Adding the first
-   * `secretEnv`, or removing the last one, then restarts no service. This grants no access to secrets.
+   * Whether to hide the variables of tasks from the framework's log and from Traefik. `secretEnv` requires this, and `allowedSecrets`
+   * implies it. It grants no access to secrets. Set it to false if a `template` of Traefik reads variables.
    *
    * If variables are hidden, the log cuts off each message at its first variable.
    * A debug level then applies only to the framework's own loggers.
    *
-   * @default - true in a `MesosCluster`, except for a Marathon whose Traefik has a `template`. Otherwise false, which
-   * hides variables only with `secretEnv` or `allowedSecrets`
+   * @default true
    */
   readonly readyForSecrets?: boolean;
 

@@ -6,11 +6,11 @@ import { MarathonServiceProps } from "./marathon-props";
 export function closeMarathon(path: string, given: MarathonServiceProps, closed?: ClosedFramework): MarathonServiceProps {
   const { httpPort, readOnlyPort, options: { disableHttp, backupLocation } = {} } = given;
   if (closed === undefined) {
-    if (readOnlyPort !== undefined && given.allowedSecrets === undefined && given.readyForSecrets !== true) {
+    if (readOnlyPort !== undefined && given.allowedSecrets === undefined && given.readyForSecrets === false) {
       throw new ConfigurationError(path, {
-        what: "readOnlyPort requires a hardened cluster or allowedSecrets",
+        what: "readOnlyPort has no effect with readyForSecrets: false, because Traefik then reads Marathon directly",
         got: readOnlyPort,
-        fix: "remove it, or set allowedSecrets, or `security` on the masters",
+        fix: "remove one of the two properties",
       });
     }
     return given;

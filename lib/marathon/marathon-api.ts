@@ -57,7 +57,7 @@ export function describeMarathonApi(
     httpCredentials,
     masters,
     options = {},
-    resilientApplications,
+    resilientApplications = true,
     spreadOverZones = true,
   }: MarathonServiceProps,
   isClosed: boolean,
@@ -77,12 +77,12 @@ export function describeMarathonApi(
     servicePorts: servicePortsOf(options).map(String),
   });
   const principal = kept.shared.flags.mesos_authentication_principal ?? authentication?.principal;
-  const spreads = resilientApplications === true ? spreadOverZones : undefined;
+  const spreads = resilientApplications ? spreadOverZones : undefined;
   if (spreads === true) {
     checkLater(service, () => ({ warnings: [poolsWithoutZone(masters._pools.all)] }));
   }
   const countZones = () => String(spreadOverZones ? zoneCount({ version, options, masters }) : 0);
-  const resilientZones = resilientApplications === true ? Lazy.stringValue({ produce: countZones }) : undefined;
+  const resilientZones = resilientApplications ? Lazy.stringValue({ produce: countZones }) : undefined;
   const facts = { client, version, options, principal, isClosed, allowedSecrets, resilientZones };
   const machine = deploymentMachine(nodes);
   if (machine === undefined) {

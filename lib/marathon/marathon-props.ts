@@ -147,8 +147,7 @@ export interface MarathonServiceProps extends MarathonServiceOptions, FrameworkP
 /** Options of a Marathon service, without its masters. */
 export interface MarathonServiceOptions extends FrameworkOptions {
   /**
-   * Secrets that applications can use in `secretEnv` without a change of this stack. They need this in other stacks and apps. With secrets,
-   * Traefik reads Marathon only through a proxy that hides variables.
+   * Secrets that applications can use in `secretEnv` without a change of this stack. They need this in other stacks and apps.
    *
    * @default - the machines can read each secret that this stack uses in `secretEnv`
    */
@@ -156,7 +155,8 @@ export interface MarathonServiceOptions extends FrameworkOptions {
 
   /**
    * Whether applications get defaults for high availability, including those in groups, files, other stacks, and other apps. Pods get none.
-   * An application's own value takes precedence, and turning this on restarts all applications.
+   * An application's own value takes precedence, and a change of this property restarts all applications. With false, they have Marathon's
+   * own defaults, for example to keep the definitions of an adopted cluster.
    *
    * Instances spread over the zones of agents with `zoneAware`, so that the other zones can take those of a lost one. A constraint on `zone`
    * replaces this rule. A release adds one instance at a time, or a tenth of a large application, and rolls back if it fails. Tasks have 10
@@ -168,7 +168,7 @@ export interface MarathonServiceOptions extends FrameworkOptions {
    * An application with data neither spreads nor rolls back. It has a minute to stop, failed health checks do not kill it, and its persistent
    * volumes avoid agents that lose their disks. A writable `hostPath` counts as data if a constraint selects the `hostname`.
    *
-   * @default false - Marathon's defaults
+   * @default true
    */
   readonly resilientApplications?: boolean;
 
@@ -223,7 +223,7 @@ export interface MarathonServiceOptions extends FrameworkOptions {
   readonly zkAuthentication?: ZkAuthentication;
 
   /**
-   * Port of the API and the web UI (`http_port`). Set `options.disableHttp` to close it.
+   * Port of the API and the web UI (`http_port`). With `tls`, it requires `options.disableHttp: false`.
    *
    * @default 8080
    */
@@ -237,7 +237,7 @@ export interface MarathonServiceOptions extends FrameworkOptions {
   readonly httpsPort?: number;
 
   /**
-   * Port of the read-only API that Traefik uses in a hardened cluster or with secrets, at least 1024.
+   * Port of the read-only API that Traefik uses, at least 1024.
    *
    * It passes on only IDs, labels, constraints, ports, addresses, versions, and health, even for a custom `template`. In an open
    * cluster, it has no authentication, and Traefik must not share machines, an IAM role, or a security group with Marathon.
@@ -247,7 +247,7 @@ export interface MarathonServiceOptions extends FrameworkOptions {
   readonly readOnlyPort?: number;
 
   /**
-   * Certificate of the instances. The port without TLS stays open unless you set `options.disableHttp`.
+   * Certificate of the instances. It closes the port without TLS, unless you set `options.disableHttp: false`.
    *
    * @default - no TLS
    */
@@ -312,7 +312,7 @@ export interface MarathonServiceOptions extends FrameworkOptions {
   /**
    * Other options of Marathon.
    *
-   * @default - Marathon's defaults, except for `mesosUser` and `launchQueueRequestTimeout`
+   * @default - Marathon's defaults, except for `disableHttp`, `enableFeatures`, `launchQueueRequestTimeout`, `mesosRole`, and `mesosUser`
    */
   readonly options?: MarathonOptions;
 

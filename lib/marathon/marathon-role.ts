@@ -33,7 +33,6 @@ const CHECK_PASSWORD =
 /** Software that a machine installs for Marathon. */
 export interface MarathonSoftware extends FrameworkSoftware {
   readonly marathon: InstalledMarathon;
-  /** The value can change until the synthesis. */
   readonly secrets: { readonly hidesVariables: boolean };
 }
 

@@ -12,8 +12,8 @@ import { ReadinessProbe } from "../nodes/updates/readiness-probe";
 import { MarathonPackages } from "../packages/marathon-packages";
 import { FrameworkMetrics } from "../workloads/framework-api";
 import { FrameworkSecrets } from "../workloads/secrets/framework-secrets";
-import { closeMarathon } from "./closed-marathon";
 import { MarathonApi } from "./marathon-api";
+import { withMarathonDefaults } from "./marathon-defaults";
 import { MarathonModel, resolveMarathon } from "./marathon-model";
 import { LogstashProtocol, MarathonServiceProps } from "./marathon-props";
 import { marathonRole } from "./marathon-role";
@@ -23,7 +23,7 @@ import { guardReleases } from "./release-guard";
 
 /** What the properties of a Marathon resolve to. */
 export interface ResolvedMarathon {
-  /** With the defaults of a hardened cluster. */
+  /** With the defaults, including those of a hardened cluster. */
   readonly props: MarathonServiceProps;
   readonly model: MarathonModel;
   readonly secrets: FrameworkSecrets;
@@ -39,7 +39,7 @@ export function resolveSettings(
   const { path } = service.node;
   const { nodes, closed } = deployment;
   const { packages = MarathonPackages._fromInstaller(deployment.installer) } = given;
-  const props = closeMarathon(path, given, closed);
+  const props = withMarathonDefaults(path, given, deployment);
   const model = resolveMarathon(path, { ...props, packages }, deployment.cluster);
 
   const { masters, allowedSecrets, readyForSecrets } = props;

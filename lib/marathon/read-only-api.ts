@@ -31,7 +31,6 @@ interface ProxiedMarathon {
   readonly nodes: INodes;
   readonly model: MarathonModel;
   readonly closed?: ClosedFramework;
-  /** The value can change until the synthesis. */
   readonly secrets: { readonly hidesVariables: boolean };
 }
 

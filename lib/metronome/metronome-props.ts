@@ -94,7 +94,7 @@ export interface MetronomeServiceOptions extends FrameworkOptions {
    * Whether plans refuse to remove this service. Jobs that you remove together with it stay in ZooKeeper, and run again if the service
    * returns. To remove it, first deploy it without its jobs and without this property. A destroy of the stack is not affected.
    *
-   * @default false
+   * @default - only while it has jobs; see `protectJobs`
    */
   readonly deletionProtection?: boolean;
 
@@ -102,7 +102,7 @@ export interface MetronomeServiceOptions extends FrameworkOptions {
    * Whether the service has `deletionProtection` for as long as this app gives it jobs. Plans can guard only a service in AWS, with a
    * literal domain and `zkPath`.
    *
-   * @default - false; in a `MesosCluster`, true
+   * @default - true, unless `deletionProtection` is false
    */
   readonly protectJobs?: boolean;
 

@@ -22,7 +22,6 @@ const USER = "metronome";
 /** Software that a machine installs for Metronome. */
 export interface MetronomeSoftware extends FrameworkSoftware {
   readonly metronome: Software;
-  /** The value can change until the synthesis. */
   readonly secrets: { readonly hidesVariables: boolean };
 }
 

@@ -27,8 +27,9 @@ export function lossByRemoval(
   api: MetronomeApi | undefined,
   props: MetronomeServiceProps,
 ): string | undefined {
-  const hasProtectedJobs = props.protectJobs === true && (api?.deployed ?? []).length > 0;
-  if (props.deletionProtection !== true && !hasProtectedJobs) {
+  const { deletionProtection, protectJobs = deletionProtection !== false } = props;
+  const hasProtectedJobs = protectJobs && (api?.deployed ?? []).length > 0;
+  if (deletionProtection !== true && !hasProtectedJobs) {
     return undefined;
   }
   const fix = "first deploy it without jobs and deletionProtection, which in a MesosCluster means `metronome: {}`";

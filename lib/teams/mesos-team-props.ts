@@ -34,8 +34,7 @@ export interface MesosTeamOptions {
   readonly publicHosts?: string[];
 
   /**
-   * The secrets that it can use in `secretEnv`. The frameworks' machines get the permission to read them. Without `readyForSecrets`, which
-   * `MesosCluster` sets, the first secret of a framework restarts that framework.
+   * The secrets that it can use in `secretEnv`. The frameworks' machines get the permission to read them.
    *
    * @default - none
    */

@@ -2,7 +2,6 @@ import { Construct } from "constructs";
 import { checkLater } from "../core/check-later";
 import { WarningDetails } from "../core/warning-ids";
 import { warn } from "../core/warnings";
-import { isUnresolved } from "../machine/unresolved";
 import { IMarathonService } from "../marathon/marathon-service";
 import { warnAboutMachines } from "../mesos/machine-warnings";
 import { INodes } from "../nodes/nodes";
@@ -20,7 +19,6 @@ export function warnAboutDefaults(
   { binary = {}, marathon }: TraefikDiscoveryProps,
 ): void {
   warnAboutMachines(traefik, nodes, marathon.masters);
-  checkLater(marathon, () => ({ warnings: [missingTaskKilling(marathon, model)] }));
   checkLater(traefik, () => ({ warnings: [forgedHeaders(marathon, model)] }));
 
   if (!isVersion2(model.version) && (binary.version ?? binary.url) === undefined) {
@@ -44,23 +42,5 @@ function forgedHeaders({ _api: api }: IMarathonService, model: TraefikModel): Wa
     id: "forged-forwarding-headers",
     what: `clients can forge their address, because Traefik ${model.version} passes on their X-Real-Ip and X-Forwarded-* headers`,
     fix: `set ${trustFlags(model).join(" and ")} in extraFlags to "false", or to "true" if only your own proxy reaches Traefik`,
-  };
-}
-
-/** The features of an imported or adopted Marathon can be unknown. */
-function missingTaskKilling({ _api: api }: IMarathonService, model: TraefikModel): WarningDetails | undefined {
-  if (api?.features === undefined) {
-    return undefined;
-  }
-
-  const isEnabled = api.features.some((feature) => feature === "task_killing" || isUnresolved(feature));
-  if (isEnabled || api.routing.applications.every((application) => httpRoutesOf(model, application).length === 0)) {
-    return undefined;
-  }
-
-  return {
-    id: "no-task-killing",
-    what: "releases can lose requests, because Marathon does not report to Traefik that a task is stopping",
-    fix: 'add "task_killing" to options.enableFeatures',
   };
 }

@@ -21,8 +21,6 @@ import { TraefikDiscoveryProps } from "./traefik-props";
 /** What the properties of a Traefik resolve to. */
 export interface ResolvedTraefik {
   readonly model: TraefikModel;
-  /** Resolves the model again, because an application's first secret changes how Traefik reads Marathon. */
-  readonly currentModel: () => TraefikModel;
   readonly access: MarathonAccess;
   readonly definitions: Definitions;
   readonly hasZone: boolean;
@@ -46,12 +44,11 @@ export function resolveSettings(traefik: Construct, nodes: INodes, props: Traefi
     domainName,
     balancerBlocks: network && (network._publicSubnetCidrBlocks ?? vpcBlocks(network)),
   };
-  const currentModel = () =>
-    resolveTraefik(traefik.node.path, { ...context, ...access.settings }, { ...props, basicAuth: access.settings.basicAuth });
-  const model = currentModel();
+  const { settings } = access;
+  const model = resolveTraefik(traefik.node.path, { ...context, ...settings }, { ...props, basicAuth: settings.basicAuth });
 
   const definitions = new Definitions(model, props.marathon._api?.routing.applications ?? []);
-  return { model, currentModel, access, definitions, hasZone: props.privateZone ?? network !== undefined };
+  return { model, access, definitions, hasZone: props.privateZone ?? network !== undefined };
 }
 
 /** Gives each machine the service, and makes it known to the cluster's metrics and to the commands. */
@@ -78,15 +75,16 @@ export function installTraefik(
 }
 
 /** MesosMetrics can turn on the metrics later, which replaces the role. */
-function roleWithOptionalMetrics(path: string, nodes: INodes, { model, currentModel, access }: ResolvedTraefik) {
+function roleWithOptionalMetrics(path: string, nodes: INodes, { model }: ResolvedTraefik) {
   const { operatingSystem } = nodes;
-  let current = access.role(() => traefikRole(path, operatingSystem, currentModel()));
+  let current = traefikRole(path, operatingSystem, model);
   const role: MachineRole = { name: path, configure: (machine) => current.configure(machine) };
 
   const enableMetrics = () => {
-    current = access.role(() => traefikRole(path, operatingSystem, withMetrics(path, currentModel()).model));
+    const measured = withMetrics(path, model);
+    current = traefikRole(path, operatingSystem, measured.model);
     nodes._machines.refresh();
-    return withMetrics(path, model).ports;
+    return measured.ports;
   };
   return { role, enableMetrics };
 }

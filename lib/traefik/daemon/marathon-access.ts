@@ -1,7 +1,5 @@
 import { Construct } from "constructs";
 import { checkLater, Findings } from "../../core/check-later";
-import { ConfigurationError } from "../../core/errors";
-import { MachineRole } from "../../machine/machine-fragment";
 import { ReadOnlyApi } from "../../marathon/read-only-api";
 import { ConnectionRule } from "../../network/security-groups/connection-rule";
 import { Connections } from "../../network/security-groups/connections";
@@ -11,13 +9,10 @@ import { FrameworkSecrets, shareRole } from "../../workloads/secrets/framework-s
 import { TraefikDiscoveryProps } from "../traefik-props";
 import { closeTraefik } from "./closed-traefik";
 
-/**
- * How Traefik reads Marathon: directly, or through the read-only API in a hardened cluster and with secrets. An application can add the first secret
- * after Traefik exists, which switches Traefik to that API.
- */
+/** How Traefik reads Marathon: through the read-only API, or directly if Marathon is imported or not ready for secrets. */
 export class MarathonAccess {
   private readonly secrets: FrameworkSecrets;
-  private proxy?: ReadOnlyApi;
+  private readonly proxy?: ReadOnlyApi;
 
   public constructor(
     private readonly scope: Construct,
@@ -25,12 +20,11 @@ export class MarathonAccess {
     private readonly props: TraefikDiscoveryProps,
   ) {
     this.secrets = FrameworkSecrets.of(props.marathon);
-    this.proxy = closeTraefik(scope, nodes, props);
+    this.proxy = closeTraefik(scope, nodes, props) ?? this.installProxy();
     this.secrets.waitFor(nodes._machines.rollout?.lastSteps ?? []);
-    this.useProxy();
   }
 
-  /** The current settings of the connection. */
+  /** The settings of the connection. */
   public get settings() {
     const { proxy, props } = this;
     return {
@@ -41,57 +35,26 @@ export class MarathonAccess {
     };
   }
 
-  /** Returns a role that always has the current `settings`. */
-  public role(create: () => MachineRole): MachineRole {
-    let current = { proxy: this.proxy, role: create() };
-    return {
-      name: current.role.name,
-      configure: (machine) => {
-        current = current.proxy === this.proxy ? current : { proxy: this.proxy, role: create() };
-        return current.role.configure(machine);
-      },
-    };
-  }
-
   /** Lets Traefik's machines reach one port of Marathon. */
   public connect(machines: Connections): void {
-    const { scope, nodes } = this;
+    const { scope } = this;
     const { marathon } = this.props;
-    const rule = () => ({
-      from: machines,
-      to: marathon.connections,
-      port: Port.tcp((this.proxy ?? marathon).port),
-      description: "Traefik to Marathon",
-    });
-    ConnectionRule.between(scope, rule());
+    const port = Port.tcp((this.proxy ?? marathon).port);
+    ConnectionRule.between(scope, { from: machines, to: marathon.connections, port, description: "Traefik to Marathon" });
+
     const [ownGroup, marathonGroup] = [machines, marathon.connections].map(({ _peer }) =>
       "securityGroupId" in _peer ? _peer.securityGroupId : undefined,
     );
-    this.secrets.onFirstUse(() => {
-      if (this.proxy !== undefined) {
-        return;
-      }
-      // The synthesis has already listed the direct connection for the user's firewalls.
-      if (ownGroup === undefined || marathonGroup === undefined) {
-        throw new ConfigurationError(marathon.node.path, {
-          what: `secretEnv requires allowedSecrets on existing hosts, because it changes the port that ${scope.node.path} connects to`,
-          fix: 'set it, for example to { parameterPaths: ["/apps"] }',
-        });
-      }
-      ConnectionRule.remove(scope, rule());
-      this.useProxy();
-      ConnectionRule.between(scope, rule());
-      nodes._machines.refresh();
-    });
     checkLater(scope, () => this.findings(ownGroup !== undefined && ownGroup === marathonGroup));
   }
 
-  private useProxy(): void {
+  private installProxy(): ReadOnlyApi | undefined {
     const { _nodes: instances, _readOnlyApi: api } = this.props.marathon;
-    if (this.proxy === undefined && this.secrets.hidesVariables && api !== undefined) {
-      this.proxy = api;
-      instances?._machines.add({ role: api.role });
+    if (api === undefined || !this.secrets.hidesVariables) {
+      return undefined;
     }
+    instances?._machines.add({ role: api.role });
+    return api;
   }
 
   /** Finds the ways around the proxy. In a hardened cluster, authentication and the firewall of the machines block them. */

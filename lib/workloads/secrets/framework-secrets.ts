@@ -47,15 +47,15 @@ export class FrameworkSecrets {
 
   /** Undefined for a service that this library did not create. */
   private allowed?: readonly SecretReference[];
-  private readonly listeners: Array<() => void> = [];
   private readonly steps: TerraformResource[] = [];
   private readonly guards: TerraformResource[] = [];
 
   private constructor(public readonly service: IConstruct) {}
 
-  /** Whether logs and Traefik get no variables. The first `secretEnv` can change it, so roles must read it when they configure a machine. */
+  /** Whether logs and Traefik get no variables. Nothing is known to hide those of an imported service. */
   public get hidesVariables(): boolean {
-    return this.isUsed || this.holder?.readyForSecrets === true;
+    const { holder } = this;
+    return holder !== undefined && (holder.readyForSecrets !== false || holder.allowedSecrets !== undefined);
   }
 
   /** Grants `allowedSecrets`. The service calls this before it adds its role to the machines. */
@@ -81,11 +81,6 @@ export class FrameworkSecrets {
     return this.allowed;
   }
 
-  /** Calls the listener when the first `secretEnv` follows. */
-  public onFirstUse(listener: () => void): void {
-    this.listeners.push(listener);
-  }
-
   /** Deploys secrets only after these resources. */
   public waitFor(resources: readonly TerraformResource[]): void {
     this.guards.push(...resources);
@@ -102,12 +97,14 @@ export class FrameworkSecrets {
     this.readers.push({ reader: scope, secrets });
     secrets.forEach((secret) => checkNoClusterKey(scope, holder?.masters._security.closed?.options.parameters, secret));
     if (holder !== undefined && TerraformStack.of(scope) === TerraformStack.of(service)) {
-      holder.nodes._machines.grantSecrets(secrets.filter((secret) => isAllowed(allowed, secret) !== true));
-      if (!this.isUsed) {
-        this.isUsed = true;
-        holder.nodes._machines.refresh();
-        this.listeners.forEach((listener) => listener());
+      if (!this.hidesVariables) {
+        throw new ConfigurationError(scope.node.path, {
+          what: `secrets require readyForSecrets of ${service.node.path}, or its log and its clients would get their values`,
+          fix: "remove `readyForSecrets: false` there",
+        });
       }
+      holder.nodes._machines.grantSecrets(secrets.filter((secret) => isAllowed(allowed, secret) !== true));
+      this.isUsed = true;
     } else {
       const denied = secrets.find((secret) => isAllowed(allowed, secret) === false);
       if (denied !== undefined) {
