@@ -3,7 +3,7 @@ import { TerraformStack } from "../core/terraform";
 import { Warnings } from "../core/warnings";
 import { JenkinsMesos } from "../jenkins";
 import { MarathonApplication, MarathonService } from "../marathon";
-import { ClusterSecurity, MesosAgentPool, MesosAgentPoolOptions, MesosMasters } from "../mesos";
+import { MesosAgentPool, MesosAgentPoolOptions, MesosMasters } from "../mesos";
 import { ClusterNames } from "../mesos/masters/cluster-prefix";
 import { MetronomeJob, MetronomeService } from "../metronome";
 import { markPartOfMesosCluster } from "../migrations/cluster-parts";
@@ -228,7 +228,6 @@ export class MesosCluster extends Construct implements IMesosCluster {
     ClusterNames.of(this).byId.set("Masters", name);
     return new MesosMasters(this, "Masters", {
       cluster: name,
-      security: ClusterSecurity.closed(),
       ...options,
       taskLogs: taskLogs ?? options?.taskLogs,
       agentDefaults: {

@@ -1,4 +1,5 @@
 import {
+  ClusterSecurity,
   MesosFramework,
   MesosFrameworkProps,
   MesosMasters,
@@ -23,7 +24,7 @@ export function newCluster(props: Partial<MesosMastersProps> = {}, machines: Par
   const stack = newStack();
   const nodes = new NodeGroup(stack, "Master", { network: newNetwork(stack, { domainName: "example.internal" }), ...machines });
   const zooKeeper = new ZooKeeperEnsemble(stack, "ZooKeeper", { nodes });
-  const masters = new MesosMasters(stack, "Masters", { nodes, zooKeeper, ...props });
+  const masters = new MesosMasters(stack, "Masters", { nodes, zooKeeper, security: ClusterSecurity.open(), ...props });
   const add = (framework: Partial<MesosFrameworkProps> = {}, id = "Batch") =>
     new MesosFramework(stack, id, { masters, command: ["scheduler"], ...framework });
   const synth = () => SynthesizedCluster.fromStack(stack);

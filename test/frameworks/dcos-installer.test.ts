@@ -37,7 +37,7 @@ function withBoth(props: object = {}, os?: OperatingSystem, options?: object) {
 test("a stack with all seven constructs needs no address and no checksum", () => {
   const stack = newStack();
   const zooKeeper = new ZooKeeperEnsemble(stack, "ZooKeeper", { network: newNetwork(stack) });
-  const masters = new MesosMasters(stack, "Masters", { zooKeeper });
+  const masters = new MesosMasters(stack, "Masters", { zooKeeper, security: ClusterSecurity.open() });
   new MesosAgentPool(stack, "Agents", { masters, size: 2 });
   const marathon = new MarathonService(stack, "Marathon", { masters });
   new MetronomeService(stack, "Metronome", { masters });
@@ -79,6 +79,7 @@ describe("on existing hosts", () => {
     const masters = new MesosMasters(stack, "Masters", {
       nodes,
       zooKeeper: new ZooKeeperEnsemble(stack, "ZooKeeper", { nodes }),
+      security: ClusterSecurity.open(),
     });
     new MarathonService(stack, "Marathon", { masters, ...props });
     new MetronomeService(stack, "Metronome", { masters, ...props });

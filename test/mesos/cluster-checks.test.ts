@@ -1,4 +1,12 @@
-import { JenkinsMesos, MesosAgentPool, MesosMasters, MesosResources, NodeGroup, ZooKeeperEnsemble } from "../../lib";
+import {
+  ClusterSecurity,
+  JenkinsMesos,
+  MesosAgentPool,
+  MesosMasters,
+  MesosResources,
+  NodeGroup,
+  ZooKeeperEnsemble,
+} from "../../lib";
 import { LEAST, plugin } from "../jenkins/jenkinses";
 import { LIBRARY } from "../marathon/marathons";
 import { newNetwork, newStack, Synthesized, warnings } from "../support/cluster";
@@ -39,7 +47,7 @@ describe("voters", () => {
 
   test("include Mesos masters", () => {
     const { stack, zooKeeper } = inZones(["eu-west-1a"], 3);
-    new MesosMasters(stack, "Masters", { zooKeeper });
+    new MesosMasters(stack, "Masters", { zooKeeper, security: ClusterSecurity.open() });
     expect(warnings(stack)).toContain(
       "test/Masters: 3 of 3 Mesos masters are in the availability zone eu-west-1a, so its failure loses the quorum; use a network with 3 zones",
     );
@@ -67,7 +75,7 @@ describe("ports of tasks", () => {
     const stack = newStack();
     const nodes = new NodeGroup(stack, "Nodes", { network: newNetwork(stack), size: 1 });
     const zooKeeper = new ZooKeeperEnsemble(stack, "ZooKeeper", { nodes });
-    const masters = new MesosMasters(stack, "Masters", { nodes, zooKeeper, port });
+    const masters = new MesosMasters(stack, "Masters", { nodes, zooKeeper, port, security: ClusterSecurity.open() });
     new MesosAgentPool(stack, "Agents", { nodes, masters, resources });
     return Synthesized.of(stack);
   };

@@ -1,4 +1,4 @@
-import { MesosMasters, ZooKeeperEnsemble } from "../../lib";
+import { ClusterSecurity, MesosMasters, ZooKeeperEnsemble } from "../../lib";
 import { newNetwork, newStack, Synthesized } from "../support/cluster";
 
 /** An ensemble in a network, ready for masters. */
@@ -11,7 +11,12 @@ export function withZooKeeper() {
 /** Masters on an ensemble, ready for agents. */
 export function withMasters(props: object = {}) {
   const { stack, network, zooKeeper } = withZooKeeper();
-  return { stack, network, zooKeeper, masters: new MesosMasters(stack, "Masters", { zooKeeper, ...props }) };
+  return {
+    stack,
+    network,
+    zooKeeper,
+    masters: new MesosMasters(stack, "Masters", { zooKeeper, security: ClusterSecurity.open(), ...props }),
+  };
 }
 
 /** User data of the machine of a construct path. */

@@ -4,6 +4,7 @@ import { Construct } from "constructs";
 import {
   AgentScaling,
   BackupProps,
+  ClusterSecurity,
   DefaultSetting,
   MachineAccess,
   MachineDefaults,
@@ -37,7 +38,7 @@ function cluster(defaults: MachineDefaultsProps = {}, size = 1) {
   new MachineDefaults(stack, "Defaults", defaults);
   const nodes = new NodeGroup(stack, "Master", { network: newNetwork(stack), size, access: MachineAccess.systemsManager() });
   const zooKeeper = new ZooKeeperEnsemble(stack, "ZooKeeper", { nodes });
-  return { stack, nodes, masters: new MesosMasters(stack, "Masters", { nodes, zooKeeper }) };
+  return { stack, nodes, masters: new MesosMasters(stack, "Masters", { nodes, zooKeeper, security: ClusterSecurity.open() }) };
 }
 
 /** The ID of the construct of each warning. */

@@ -1,4 +1,12 @@
-import { JenkinsMesos, MarathonService, MesosMasters, MetricsDestination, MetronomeService, ZooKeeperEnsemble } from "../../lib";
+import {
+  ClusterSecurity,
+  JenkinsMesos,
+  MarathonService,
+  MesosMasters,
+  MetricsDestination,
+  MetronomeService,
+  ZooKeeperEnsemble,
+} from "../../lib";
 import { LEAST } from "../jenkins/jenkinses";
 import { archive, LIBRARY } from "../marathon/marathons";
 import { archive as metronome } from "../metronome/metronomes";
@@ -35,5 +43,5 @@ test.each<[string, string, () => unknown]>([
 test("accepts privileged ports for masters, which run as root", () => {
   const stack = newStack();
   const zooKeeper = new ZooKeeperEnsemble(stack, "ZooKeeper", { network: newNetwork(stack) });
-  expect(() => new MesosMasters(stack, "Masters", { zooKeeper, port: 443 })).not.toThrow();
+  expect(() => new MesosMasters(stack, "Masters", { zooKeeper, port: 443, security: ClusterSecurity.open() })).not.toThrow();
 });

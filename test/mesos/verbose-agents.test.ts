@@ -1,4 +1,5 @@
 import {
+  ClusterSecurity,
   Duration,
   MachineAccess,
   MarathonService,
@@ -16,7 +17,12 @@ test.each([
 ])("a framework with the allowedSecrets %j warns about the verbose agents of %j", (allowedSecrets, expected) => {
   const stack = newStack();
   const zooKeeper = new ZooKeeperEnsemble(stack, "ZooKeeper", { network: newNetwork(stack), size: 1 });
-  const masters = new MesosMasters(stack, "Masters", { zooKeeper, size: 1, access: MachineAccess.ssh() });
+  const masters = new MesosMasters(stack, "Masters", {
+    zooKeeper,
+    size: 1,
+    access: MachineAccess.ssh(),
+    security: ClusterSecurity.open(),
+  });
   new MarathonService(stack, "Marathon", { masters, packages: archive(), nativeJavaLibrary: LIBRARY, allowedSecrets });
   new MesosAgentPool(stack, "Verbose", { masters, libprocess: { glogV: 1 } });
   const agents = new MesosAgentPool(stack, "Quiet", { masters, libprocess: { glogV: 0 } });

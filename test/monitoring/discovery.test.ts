@@ -1,6 +1,7 @@
 import { parse } from "@iarna/toml";
 import { TerraformStack } from "cdktf";
 import {
+  ClusterSecurity,
   MarathonService,
   MesosAgentPool,
   MesosMasters,
@@ -24,7 +25,11 @@ const tagsOf = (stack: TerraformStack, path: string) =>
 /** One machine with ZooKeeper and a master. */
 function smallCluster(props: object = {}, stack = newStack()) {
   const nodes = new NodeGroup(stack, "Node", { network: newNetwork(stack), size: 1, instanceType: "m6i.xlarge", ...props });
-  const masters = new MesosMasters(stack, "Masters", { nodes, zooKeeper: new ZooKeeperEnsemble(stack, "ZooKeeper", { nodes }) });
+  const masters = new MesosMasters(stack, "Masters", {
+    nodes,
+    zooKeeper: new ZooKeeperEnsemble(stack, "ZooKeeper", { nodes }),
+    security: ClusterSecurity.open(),
+  });
   return { stack, nodes, masters };
 }
 
@@ -100,7 +105,11 @@ test("a new size of a pool changes a tag of the masters, and none of their files
 test("an output lists existing hosts for file_sd_configs", () => {
   const stack = newStack();
   const nodes = newHosts(stack, [1]);
-  const masters = new MesosMasters(stack, "Masters", { nodes, zooKeeper: new ZooKeeperEnsemble(stack, "ZooKeeper", { nodes }) });
+  const masters = new MesosMasters(stack, "Masters", {
+    nodes,
+    zooKeeper: new ZooKeeperEnsemble(stack, "ZooKeeper", { nodes }),
+    security: ClusterSecurity.open(),
+  });
   new MesosMetrics(stack, "Metrics", { masters, destinations: [prometheus("a", { port: 9999, expectedAgents: 7 })] });
   new MesosAgentPool(stack, "Agents", { masters, nodes: newHosts(stack, [2], {}, "AgentHosts") });
   const { output } = Synthesized.of(stack).json as { output?: Record<string, { value: unknown }> };

@@ -1,5 +1,6 @@
 import { App, TerraformStack, TerraformVariable } from "cdktf";
 import {
+  ClusterSecurity,
   JenkinsMesos,
   MachineContent,
   MarathonService,
@@ -29,7 +30,7 @@ function cluster() {
   const network = newNetwork(stack);
   const nodes = new NodeGroup(stack, "Master", { network, size: 1, instanceType: "m6i.2xlarge" });
   const zooKeeper = new ZooKeeperEnsemble(stack, "ZooKeeper", { nodes });
-  const masters = new MesosMasters(stack, "Masters", { nodes, zooKeeper });
+  const masters = new MesosMasters(stack, "Masters", { nodes, zooKeeper, security: ClusterSecurity.open() });
 
   const addMetrics = (props: Partial<MesosMetricsProps> = {}, id = "Metrics") =>
     new MesosMetrics(stack, id, { masters, destinations: [MetricsDestination.cloudWatch()], alarms: ALARMS, ...props });
@@ -169,7 +170,12 @@ describe("a Marathon that is not listed gets a warning and no alarm", () => {
 
   test("if the metrics of a second cluster need its machines", () => {
     const { stack, zooKeeper, addMetrics, addMarathon } = cluster();
-    const masters = new MesosMasters(stack, "Second", { zooKeeper, zkPath: "/second", size: 1 });
+    const masters = new MesosMasters(stack, "Second", {
+      zooKeeper,
+      zkPath: "/second",
+      size: 1,
+      security: ClusterSecurity.open(),
+    });
     addMarathon({ nodes: masters.nodes });
     addMetrics();
     addMetrics({ masters, zooKeeper: false }, "SecondMetrics");

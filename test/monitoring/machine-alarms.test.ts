@@ -2,6 +2,7 @@ import { TerraformStack, TerraformVariable, Testing } from "cdktf";
 import {
   AgentScaling,
   ClusterNetwork,
+  ClusterSecurity,
   MarathonService,
   MesosAgentPool,
   MesosMasters,
@@ -18,7 +19,11 @@ const FUNCTION = "arn:aws:lambda:eu-west-1:123456789012:function:page";
 
 function newMasters(stack = newStack()): MesosMasters {
   const nodes = new NodeGroup(stack, "Nodes", { network: newNetwork(stack), size: 3 });
-  return new MesosMasters(stack, "Masters", { nodes, zooKeeper: new ZooKeeperEnsemble(stack, "ZooKeeper", { nodes }) });
+  return new MesosMasters(stack, "Masters", {
+    nodes,
+    zooKeeper: new ZooKeeperEnsemble(stack, "ZooKeeper", { nodes }),
+    security: ClusterSecurity.open(),
+  });
 }
 
 function watch(masters: MesosMasters, alarms: MetricsAlarms, stack = TerraformStack.of(masters)): void {

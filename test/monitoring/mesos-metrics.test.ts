@@ -1,5 +1,6 @@
 import { App, TerraformStack, Testing } from "cdktf";
 import {
+  ClusterSecurity,
   Connections,
   MachineCertificates,
   MarathonService,
@@ -70,7 +71,7 @@ describe("metrics of a cluster", () => {
     const network = newNetwork(stack);
     const nodes = new NodeGroup(stack, "Nodes", { network, hostnamePrefix: "m", instanceType: "m6i.xlarge" });
     const zooKeeper = new ZooKeeperEnsemble(stack, "ZooKeeper", { nodes });
-    const masters = new MesosMasters(stack, "Masters", { nodes, zooKeeper });
+    const masters = new MesosMasters(stack, "Masters", { nodes, zooKeeper, security: ClusterSecurity.open() });
     const services = { masters, nativeJavaLibrary: LIBRARY };
     const httpCredentials = { user: "ops", password: Secret.fromParameter("/marathon") };
     const marathon = new MarathonService(stack, "Marathon", { ...services, packages: archive(), httpCredentials });
@@ -280,7 +281,7 @@ describe("alarms", () => {
     const stack = newStack();
     const network = newNetwork(stack);
     const zooKeeper = new ZooKeeperEnsemble(stack, "ZooKeeper", { network, size });
-    const masters = new MesosMasters(stack, "Masters", { zooKeeper });
+    const masters = new MesosMasters(stack, "Masters", { zooKeeper, security: ClusterSecurity.open() });
     new MesosMetrics(stack, "Metrics", { masters, destinations: [CLOUD_WATCH], alarms: { expectedAgents: 1 } });
     const made = alarmsOf(stack)["Metrics/zookeeper-members"];
     expect(made).toMatchObject({ metric_name: metric, threshold });
@@ -322,7 +323,7 @@ describe("alarms", () => {
 describe("metrics", () => {
   test("cannot have two collectors on a shared ensemble", () => {
     const { stack, zooKeeper } = cluster();
-    const second = new MesosMasters(stack, "Second", { zooKeeper, zkPath: "/second" });
+    const second = new MesosMasters(stack, "Second", { zooKeeper, zkPath: "/second", security: ClusterSecurity.open() });
     const make = (id: string, props: object) =>
       new MesosMetrics(stack, id, { masters: second, destinations: [GRAPHITE], ...props });
     expect(() => make("Twice", {})).toThrow("the machines test/ZooKeeper/Nodes already have the collector of test/Metrics");
@@ -330,7 +331,7 @@ describe("metrics", () => {
 
   test("of a second cluster can omit the shared ensemble", () => {
     const { stack, zooKeeper } = cluster();
-    const masters = new MesosMasters(stack, "Second", { zooKeeper, zkPath: "/second" });
+    const masters = new MesosMasters(stack, "Second", { zooKeeper, zkPath: "/second", security: ClusterSecurity.open() });
     new MesosMetrics(stack, "SecondMetrics", { masters, destinations: [PROMETHEUS], zooKeeper: false });
     expect(collectorInputs(stack)["second-1"]).toEqual(["mesos-master.conf", "outputs.conf", "registrar-health.conf"]);
   });
@@ -340,7 +341,7 @@ describe("metrics", () => {
     const first = newStack("first", app);
     const network = newNetwork(first);
     const zooKeeper = new ZooKeeperEnsemble(first, "ZooKeeper", { network });
-    const masters = new MesosMasters(first, "Masters", { zooKeeper });
+    const masters = new MesosMasters(first, "Masters", { zooKeeper, security: ClusterSecurity.open() });
     const second = newStack("second", app);
     new MesosMetrics(second, "Metrics", {
       masters,
@@ -389,7 +390,7 @@ describe("metrics", () => {
       hostnamePrefix: "silent",
       fourLetterWordWhitelist: ["ruok"],
     });
-    const silentMasters = new MesosMasters(stack, "SilentMasters", { zooKeeper: silent });
+    const silentMasters = new MesosMasters(stack, "SilentMasters", { zooKeeper: silent, security: ClusterSecurity.open() });
     expect(() => new MesosMetrics(stack, "C", { masters: silentMasters, destinations })).toThrow(
       'fourLetterWordWhitelist of the ensemble must contain mntr, which returns the metrics of ZooKeeper, got "ruok"',
     );

@@ -1,5 +1,6 @@
 import {
   AdoptedSettings,
+  ClusterSecurity,
   Duration,
   JavaRuntime,
   MarathonPackages,
@@ -46,6 +47,7 @@ function stackWith({ adopted = true, ...parts }: Parts) {
     adoptedSettings: parts.masters,
     authentication: parts.authentication,
     libprocess: parts.libprocess,
+    security: ClusterSecurity.open(),
   });
   new MesosAgentPool(stack, "Agents", { nodes, masters, ...parts.agents });
   const software = {

@@ -15,6 +15,7 @@ import { sticky } from "../../remote/management-host";
 import { SettingsCleanup } from "../../remote/settings-cleanup";
 import { resolveKept } from "../../settings/kept-settings";
 import { IZooKeeperEnsemble } from "../../zookeeper/zookeeper-ensemble";
+import { ClusterSecurity } from "../closed/cluster-security";
 import { IMesosMasters, MasterEndpoint } from "../cluster";
 import { mastersErrors, registerZkPath } from "../cluster-checks";
 import { chooseWorkDir } from "../daemon/work-dir";
@@ -43,7 +44,7 @@ export function resolveSettings(
 ): { model: MesosMasterModel; security: SecurityModel } {
   const { path } = masters.node;
   const defaults = { parameters: clusterPrefix(masters, props.cluster), kmsKeyArn: nodes._machines.kmsKeyArn };
-  const security = resolveSecurity(path, props, defaults);
+  const security = resolveSecurity(path, { ...props, security: props.security ?? ClusterSecurity.closed() }, defaults);
   const quorum = stagesIn(masters)?.groups[nodes.node.path]?.quorum ?? props.quorum;
 
   const context = {

@@ -37,7 +37,7 @@ export interface SecurityDefaults {
   readonly kmsKeyArn?: string;
 }
 
-export function resolveSecurity(path: string, given: SecuritySettings, defaults: SecurityDefaults): SecurityModel {
+export function resolveSecurity(path: string, given: SecuritySettings, defaults: SecurityDefaults = {}): SecurityModel {
   const options = given.security?._options;
   const closed = options && new ClosedCluster(path, withSecurityDefaults(path, options, defaults), given);
   const { authentication, tls, zkAuthentication, taskUser } = closed?.settings ?? given;

@@ -1,5 +1,6 @@
 import {
   AclEntity,
+  ClusterSecurity,
   MesosAgentPool,
   MesosMasters,
   MesosPackages,
@@ -23,7 +24,7 @@ const closedSandboxes = { accessSandboxes: [{ principals: NONE, users: ANY }] };
 
 function masters(props: object) {
   const { stack, zooKeeper } = withZooKeeper();
-  new MesosMasters(stack, "Masters", { zooKeeper, ...props });
+  new MesosMasters(stack, "Masters", { zooKeeper, security: ClusterSecurity.open(), ...props });
   return stack;
 }
 

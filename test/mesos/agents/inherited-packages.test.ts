@@ -1,4 +1,5 @@
 import {
+  ClusterSecurity,
   MachineImage,
   MesosAgentPool,
   MesosAgentPoolProps,
@@ -27,7 +28,7 @@ function agentOf(ofMasters: Partial<MesosMastersProps>, ofAgents: Partial<MesosA
   const nodes = () => new NodeGroup(stack, "Nodes", { network, size: 1, hostnamePrefix: "agent", instanceType: "m6i.large" });
   const zooKeeper = new ZooKeeperEnsemble(stack, "ZooKeeper", { network });
   const common = shared ? { nodes: nodes() } : {};
-  const masters = new MesosMasters(stack, "Masters", { zooKeeper, ...common, ...ofMasters });
+  const masters = new MesosMasters(stack, "Masters", { zooKeeper, security: ClusterSecurity.open(), ...common, ...ofMasters });
   new MesosAgentPool(stack, "Agents", { masters, ...common, ...ofAgents });
   const [agent] = [...machineConfigs(stack).values()].filter(({ services }) =>
     services.some(({ name, state }) => /^mesos-(agent|slave)$/.test(name) && state === "started"),

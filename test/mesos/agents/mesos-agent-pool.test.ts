@@ -1,5 +1,6 @@
 import {
   ClusterNetwork,
+  ClusterSecurity,
   Launcher,
   MachineImage,
   MesosAgentPool,
@@ -172,7 +173,7 @@ function shared(masterProps: Partial<MesosMastersProps>, agentProps: Partial<Mes
   const { stack, network } = withMasters();
   const nodes = new NodeGroup(stack, "Shared", { network });
   const zooKeeper = new ZooKeeperEnsemble(stack, "ZooKeeper2", { nodes });
-  const masters = new MesosMasters(stack, "More", { nodes, zooKeeper, ...masterProps });
+  const masters = new MesosMasters(stack, "More", { nodes, zooKeeper, security: ClusterSecurity.open(), ...masterProps });
   new MesosAgentPool(stack, "Agents", { masters, nodes, ...agentProps });
   return SynthesizedCluster.fromStack(stack);
 }
@@ -196,6 +197,7 @@ test("rejects agents that are newer than their masters, or too old for them", ()
   const machines = { image: MachineImage.ami("ami-1"), operatingSystem: OperatingSystem.UBUNTU_16_04 };
   const masters = new MesosMasters(stack, "Old", {
     zooKeeper,
+    security: ClusterSecurity.open(),
     ...machines,
     packages: MesosPackages.mesosphere({ version: "1.10.0" }),
   });

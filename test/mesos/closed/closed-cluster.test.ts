@@ -295,7 +295,7 @@ test.each<[string, (made: ReturnType<typeof cluster>) => unknown]>([
     ({ stack, zooKeeper }) =>
       new MesosAgentPool(stack, "Open", {
         nodes: zooKeeper.nodes,
-        masters: new MesosMasters(stack, "M", { zooKeeper, zkPath: "/m" }),
+        masters: new MesosMasters(stack, "M", { zooKeeper, zkPath: "/m", security: ClusterSecurity.open() }),
       }),
   ],
   [

@@ -1,5 +1,5 @@
 import { Construct } from "constructs";
-import { MesosMasters, MesosPackages, NodeGroup, ZooKeeperEnsemble } from "../../../lib";
+import { ClusterSecurity, MesosMasters, MesosPackages, NodeGroup, ZooKeeperEnsemble } from "../../../lib";
 import { newNetwork, newStack, Synthesized, warnings } from "../../support/cluster";
 import { edges, oneLine, userData, withMasters, withZooKeeper } from "../clusters";
 
@@ -26,7 +26,7 @@ describe("masters", () => {
       const network = newNetwork(stack, {}, `${id}Network`);
       const scope = new Construct(stack, id);
       const zooKeeper = new ZooKeeperEnsemble(scope, "ZooKeeper", { network });
-      return new MesosMasters(scope, "Masters", { zooKeeper });
+      return new MesosMasters(scope, "Masters", { zooKeeper, security: ClusterSecurity.open() });
     };
     expect(create("Staging").zkUrl).toBe(create("Production").zkUrl);
   });
@@ -62,7 +62,7 @@ describe("masters", () => {
     const stack = newStack();
     const nodes = new NodeGroup(stack, "Nodes", { network: newNetwork(stack) });
     const zooKeeper = new ZooKeeperEnsemble(stack, "ZooKeeper", { nodes });
-    new MesosMasters(stack, "Masters", { nodes, zooKeeper });
+    new MesosMasters(stack, "Masters", { nodes, zooKeeper, security: ClusterSecurity.open() });
     const synthesized = Synthesized.of(stack);
     expect(Object.keys(synthesized.resources("aws_instance"))).toHaveLength(3);
     const machine = userData(synthesized, "Nodes/nodes-1");
@@ -101,7 +101,11 @@ describe("masters", () => {
   test("have a security group with the tags of their machines", () => {
     const stack = newStack();
     const nodes = new NodeGroup(stack, "Nodes", { network: newNetwork(stack), tags: { team: "platform" } });
-    new MesosMasters(stack, "Masters", { nodes, zooKeeper: new ZooKeeperEnsemble(stack, "ZooKeeper", { nodes }) });
+    new MesosMasters(stack, "Masters", {
+      nodes,
+      zooKeeper: new ZooKeeperEnsemble(stack, "ZooKeeper", { nodes }),
+      security: ClusterSecurity.open(),
+    });
     const groups = Object.values(Synthesized.of(stack).resources("aws_security_group"));
     expect(groups.map(({ tags }) => (tags as Record<string, string>).team)).toEqual(["platform", "platform"]);
   });
@@ -119,7 +123,7 @@ describe("masters", () => {
 
   test("can share an ensemble with other masters", () => {
     const { stack, zooKeeper } = withMasters();
-    new MesosMasters(stack, "Staging", { zooKeeper, zkPath: "/staging/mesos" });
+    new MesosMasters(stack, "Staging", { zooKeeper, zkPath: "/staging/mesos", security: ClusterSecurity.open() });
     expect(edges(Synthesized.of(stack))).toContain("Staging -> ZooKeeper 2181");
   });
 
@@ -177,14 +181,14 @@ describe("rejects", () => {
   test("masters in a different VPC than their ensemble", () => {
     const { stack, zooKeeper } = withZooKeeper();
     const network = newNetwork(stack, { cidrBlock: "10.30.0.0/16", domainName: "other.internal" }, "Other");
-    expect(() => new MesosMasters(stack, "Masters", { zooKeeper, network })).toThrow(
+    expect(() => new MesosMasters(stack, "Masters", { zooKeeper, network, security: ClusterSecurity.open() })).toThrow(
       /\[test\/Masters\] masters must be in the same VPC as their ensemble, got "test\/Other"; use the network test\/Network/,
     );
   });
 
   test("two clusters with the same path in ZooKeeper", () => {
     const { stack, zooKeeper } = withMasters();
-    expect(() => new MesosMasters(stack, "Others", { zooKeeper })).toThrow(
+    expect(() => new MesosMasters(stack, "Others", { zooKeeper, security: ClusterSecurity.open() })).toThrow(
       /\[test\/Others\] zkPath is already used by.*test\/Masters in the same ensemble, got "\/mesos"/,
     );
   });
@@ -193,7 +197,7 @@ describe("rejects", () => {
     const stack = newStack();
     const nodes = new NodeGroup(stack, "Nodes", { network: newNetwork(stack) });
     const zooKeeper = new ZooKeeperEnsemble(stack, "ZooKeeper", { nodes });
-    expect(() => new MesosMasters(stack, "Masters", { nodes, zooKeeper, port: 2181 })).toThrow(
+    expect(() => new MesosMasters(stack, "Masters", { nodes, zooKeeper, port: 2181, security: ClusterSecurity.open() })).toThrow(
       /\[test\/Nodes\/nodes-1\] two components use the same port of one machine: ZooKeeper clients and Mesos master, got 2181/,
     );
   });

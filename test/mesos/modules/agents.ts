@@ -1,4 +1,12 @@
-import { MachineImage, MesosAgentPool, MesosMasters, MesosPackages, OperatingSystem, ZooKeeperEnsemble } from "../../../lib";
+import {
+  ClusterSecurity,
+  MachineImage,
+  MesosAgentPool,
+  MesosMasters,
+  MesosPackages,
+  OperatingSystem,
+  ZooKeeperEnsemble,
+} from "../../../lib";
 import { SynthesizedCluster, SynthesizedMachine } from "../../../lib/testing";
 import { newNetwork, newStack } from "../../support/cluster";
 
@@ -30,7 +38,7 @@ export function cluster({ line = "clusterd", masters: own, agents }: Cluster) {
   const network = newNetwork(stack);
   const { packages: _, ...others } = machines;
   const zooKeeper = new ZooKeeperEnsemble(stack, "ZooKeeper", { network, ...others });
-  const masters = new MesosMasters(stack, "Masters", { zooKeeper, ...machines, ...own });
+  const masters = new MesosMasters(stack, "Masters", { zooKeeper, security: ClusterSecurity.open(), ...machines, ...own });
   new MesosAgentPool(stack, "Agents", { masters, ...machines, ...agents });
   return stack;
 }

@@ -1,5 +1,6 @@
 import { TerraformStack } from "cdktf";
 import {
+  ClusterSecurity,
   Duration,
   MachineAccess,
   MesosAgentPool,
@@ -26,7 +27,7 @@ function agentsStack(
   const stack = newStack();
   const nodes = new NodeGroup(stack, "Nodes", { network: newNetwork(stack), size: 1, ...access(masters) });
   const zooKeeper = new ZooKeeperEnsemble(stack, "ZooKeeper", { nodes });
-  const made = new MesosMasters(stack, "Masters", { nodes, zooKeeper });
+  const made = new MesosMasters(stack, "Masters", { nodes, zooKeeper, security: ClusterSecurity.open() });
   const scope = ofAnotherStack ? new TerraformStack(stack.node.root, "other") : stack;
   new MesosAgentPool(scope, "Agents", { masters: made, ...access(agents), ...props });
   return scope;

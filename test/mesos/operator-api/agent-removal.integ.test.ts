@@ -4,6 +4,7 @@ import { TerraformStack, Testing } from "cdktf";
 import {
   AclEntity,
   AgentScaling,
+  ClusterSecurity,
   ExistingHosts,
   IClusterNetwork,
   MachineAccess,
@@ -34,7 +35,13 @@ function stackOf(pools: Record<string, Pool>, ofMasters: Partial<MesosMastersPro
   const stack = newStack();
   const network = newNetwork(stack, { availabilityZones: ["eu-west-1a"] });
   const zooKeeper = new ZooKeeperEnsemble(stack, "ZooKeeper", { network, size: 1 });
-  const masters = new MesosMasters(stack, "Masters", { zooKeeper, size: 1, access, ...ofMasters });
+  const masters = new MesosMasters(stack, "Masters", {
+    zooKeeper,
+    size: 1,
+    access,
+    security: ClusterSecurity.open(),
+    ...ofMasters,
+  });
   Object.entries(pools).forEach(
     ([id, pool]) => new MesosAgentPool(stack, id, { masters, ...(typeof pool === "function" ? pool(masters, id) : pool) }),
   );
@@ -181,7 +188,7 @@ describe("the stack", () => {
     const app = Testing.app();
     const [first, second] = [newStack("first", app), newStack("second", app)];
     const zooKeeper = new ZooKeeperEnsemble(first, "ZooKeeper", { network: newNetwork(first) });
-    pool(second, new MesosMasters(first, "Masters", { zooKeeper, access }));
+    pool(second, new MesosMasters(first, "Masters", { zooKeeper, access, security: ClusterSecurity.open() }));
     return second;
   }
 

@@ -44,7 +44,7 @@ function executorsOf({ masters: masterProps, agents, operatingSystem }: Cluster 
   const machines = { access: MachineAccess.ssh(), image: MachineImage.ami("ami-1"), operatingSystem };
   const nodes = new NodeGroup(stack, "Nodes", { network: newNetwork(stack), size: 1, ...machines });
   const zooKeeper = new ZooKeeperEnsemble(stack, "ZooKeeper", { nodes });
-  const masters = new MesosMasters(stack, "Masters", { nodes, zooKeeper, ...masterProps });
+  const masters = new MesosMasters(stack, "Masters", { nodes, zooKeeper, security: ClusterSecurity.open(), ...masterProps });
   new MesosAgentPool(stack, "Agents", { masters, ...machines, packages: masterProps?.packages, ...agents });
   const files = SynthesizedCluster.fromStack(stack).machines.flatMap((machine) => machine.files);
   const flag = (name: string) => files.find(({ path }) => new RegExp(`^/etc/mesos-(agent|slave)/\\??${name}$`).test(path));

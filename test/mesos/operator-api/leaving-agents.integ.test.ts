@@ -1,7 +1,15 @@
 import { existsSync, readFileSync, rmSync, writeFileSync } from "fs";
 import { join } from "path";
 import { TerraformStack, TerraformVariable } from "cdktf";
-import { AgentScaling, MachineAccess, MesosAgentPool, MesosAgentPoolProps, MesosMasters, ZooKeeperEnsemble } from "../../../lib";
+import {
+  AgentScaling,
+  ClusterSecurity,
+  MachineAccess,
+  MesosAgentPool,
+  MesosAgentPoolProps,
+  MesosMasters,
+  ZooKeeperEnsemble,
+} from "../../../lib";
 import { StepsLocal } from "../../../lib/contracts/manifests/locals";
 import { terraformWithFakeMasters } from "../../fakes/mesos/fake-master-access";
 import { withMarathon } from "../../marathon/marathons";
@@ -21,7 +29,12 @@ const ssh = (stack: TerraformStack) =>
 function stackOf(props: Partial<MesosAgentPoolProps>, access: typeof ssh = ssh, ofMasters: object = {}) {
   const stack = newStack();
   const zooKeeper = new ZooKeeperEnsemble(stack, "ZooKeeper", { network: newNetwork(stack) });
-  const masters = new MesosMasters(stack, "Masters", { zooKeeper, access: access(stack), ...ofMasters });
+  const masters = new MesosMasters(stack, "Masters", {
+    zooKeeper,
+    access: access(stack),
+    security: ClusterSecurity.open(),
+    ...ofMasters,
+  });
   new MesosAgentPool(stack, "Agents", { masters, ...props });
   return stack;
 }

@@ -1,4 +1,5 @@
 import {
+  ClusterSecurity,
   MachineAccess,
   MesosAgentPool,
   MesosMasters,
@@ -29,7 +30,7 @@ export function mastersWithAccess(given: object = {}) {
   const machines = { network, operatingSystem, size, hostnamePrefix: "masters", access: MachineAccess.ssh() };
   const nodes = new NodeGroup(stack, "Nodes", machines);
   const zooKeeper = new ZooKeeperEnsemble(stack, "ZooKeeper", { nodes });
-  const masters = new MesosMasters(stack, "Masters", { nodes, zooKeeper, packages, ...props });
+  const masters = new MesosMasters(stack, "Masters", { nodes, zooKeeper, packages, security: ClusterSecurity.open(), ...props });
   return { stack, masters, agents: new MesosAgentPool(stack, "Agents", { masters, operatingSystem, packages, size: 3 }) };
 }
 

@@ -1,6 +1,7 @@
 import { TerraformStack } from "cdktf";
 import {
   AgentScaling,
+  ClusterSecurity,
   MachineAccess,
   MarathonService,
   MesosAgentPool,
@@ -21,7 +22,7 @@ export function cluster(props: Partial<MesosMastersProps> = {}, stack = newStack
   const network = newNetwork(stack);
   const nodes = new NodeGroup(stack, "Nodes", { network, size: 1, access: MachineAccess.ssh() });
   const zooKeeper = new ZooKeeperEnsemble(stack, "ZooKeeper", { nodes });
-  const masters = new MesosMasters(stack, "Masters", { nodes, zooKeeper, ...props });
+  const masters = new MesosMasters(stack, "Masters", { nodes, zooKeeper, security: ClusterSecurity.open(), ...props });
   const pool = (id: string, options: Partial<MesosAgentPoolProps> = {}) => new MesosAgentPool(stack, id, { masters, ...options });
   const addMarathon = (options: object = {}) =>
     new MarathonService(stack, "Marathon", { masters, packages: archive(), nativeJavaLibrary: LIBRARY, ...options });

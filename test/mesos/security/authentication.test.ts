@@ -1,5 +1,6 @@
 import {
   AclEntity,
+  ClusterSecurity,
   MachineAccess,
   MarathonService,
   MesosAgentPool,
@@ -250,7 +251,12 @@ describe("rejects", () => {
     const stack = newStack();
     const nodes = new NodeGroup(stack, "Nodes", { network: newNetwork(stack), instanceType: "m6i.large" });
     const zooKeeper = new ZooKeeperEnsemble(stack, "ZooKeeper", { nodes });
-    const masters = new MesosMasters(stack, "Masters", { nodes, zooKeeper, authentication: masterAuthentication });
+    const masters = new MesosMasters(stack, "Masters", {
+      nodes,
+      zooKeeper,
+      authentication: masterAuthentication,
+      security: ClusterSecurity.open(),
+    });
     const props = { masters, packages: archive(), nativeJavaLibrary: LIBRARY, authentication };
     new MarathonService(stack, "Marathon", props as ConstructorParameters<typeof MarathonService>[2]);
   };

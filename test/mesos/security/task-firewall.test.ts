@@ -45,7 +45,7 @@ function pool(props: Partial<MesosAgentPoolProps>, ofMasters: Partial<MesosMaste
     hosts: ["zk.example.com:2182"],
     securityGroupId: "sg-0123456789abcdef0",
   });
-  const masters = new MesosMasters(stack, "Masters", { zooKeeper, ...ofMasters });
+  const masters = new MesosMasters(stack, "Masters", { zooKeeper, security: ClusterSecurity.open(), ...ofMasters });
   new MesosAgentPool(stack, "Agents", { masters, ...props });
   const [[, machine]] = [...machineConfigs(stack)].filter(([path]) => path.includes("/Agents/"));
   return {

@@ -27,6 +27,7 @@ function cluster(props: Partial<MesosMastersProps>, user?: string) {
     size: 1,
     instanceType: "m6i.xlarge",
     access: MachineAccess.systemsManager(),
+    security: ClusterSecurity.open(),
     ...props,
   });
   new MesosAgentPool(stack, "Agents", { masters });
@@ -95,7 +96,12 @@ test("rejects settings that would leave tasks with privileges", () => {
 test("says who can run programs as root, unless the masters authenticate", () => {
   const { stack, masters } = cluster({});
   const authentication = { operator: { principal: "operator", secret: Secret.fromParameter("/operator") } };
-  const others = new MesosMasters(stack, "Others", { zooKeeper: masters.zooKeeper, zkPath: "/others", authentication });
+  const others = new MesosMasters(stack, "Others", {
+    zooKeeper: masters.zooKeeper,
+    zkPath: "/others",
+    authentication,
+    security: ClusterSecurity.open(),
+  });
   expect(
     [masters, others].map(({ node }) => node.metadata.some(({ data }) => String(data).includes("can run programs as root"))),
   ).toEqual([true, false]);

@@ -1,4 +1,5 @@
 import {
+  ClusterSecurity,
   MachineCertificates,
   MesosAgentPool,
   MesosMasters,
@@ -29,7 +30,7 @@ export function cluster({
   const stack = newStack();
   const network = newNetwork(stack);
   const zooKeeper = new ZooKeeperEnsemble(stack, "ZooKeeper", { network });
-  const masters = new MesosMasters(stack, "Masters", { zooKeeper, tls, ...masterProps });
+  const masters = new MesosMasters(stack, "Masters", { zooKeeper, tls, security: ClusterSecurity.open(), ...masterProps });
   new MesosAgentPool(stack, "Agents", { masters, packages: (masterProps as { packages?: MesosPackages }).packages, ...agents });
   return { stack, masters };
 }

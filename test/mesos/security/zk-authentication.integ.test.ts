@@ -2,6 +2,7 @@ import { readFileSync, statSync } from "fs";
 import { userInfo } from "os";
 import { join } from "path";
 import {
+  ClusterSecurity,
   JenkinsMesos,
   MarathonService,
   MesosAgentPool,
@@ -104,7 +105,13 @@ describeUnless(missingSystemdReader, "the ZooKeeper password", () => {
     const stack = newStack();
     const nodes = new NodeGroup(stack, "Nodes", { network: newNetwork(stack), instanceType: undefined });
     const zooKeeper = new ZooKeeperEnsemble(stack, "ZooKeeper", { nodes });
-    const masters = new MesosMasters(stack, "Masters", { nodes, zooKeeper, zkAuthentication, workDir: "/srv/master" });
+    const masters = new MesosMasters(stack, "Masters", {
+      nodes,
+      zooKeeper,
+      zkAuthentication,
+      workDir: "/srv/master",
+      security: ClusterSecurity.open(),
+    });
     new MesosAgentPool(stack, "Agents", { nodes, masters });
     const machine = machinesOf({ stack })("nodes-1");
     expect(Object.keys(urls(machine))).toEqual(["/etc/mesos/zk 0400 root"]);
@@ -161,7 +168,14 @@ test("the table of machines distinguishes clusters with passwords", () => {
     ["production", "Production"],
     ["staging", "Staging"],
   ]) {
-    const masters = new MesosMasters(stack, id, { zooKeeper, cluster, zkPath: `/${cluster}`, zkAuthentication, size: 1 });
+    const masters = new MesosMasters(stack, id, {
+      zooKeeper,
+      cluster,
+      zkPath: `/${cluster}`,
+      zkAuthentication,
+      size: 1,
+      security: ClusterSecurity.open(),
+    });
     new MesosAgentPool(stack, `${id}Agents`, { masters });
   }
   const rows = SynthesizedCluster.fromStack(stack).table.split("\n");

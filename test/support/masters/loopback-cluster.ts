@@ -4,6 +4,7 @@ import { tmpdir } from "os";
 import { join } from "path";
 import { setTimeout } from "timers/promises";
 import {
+  ClusterSecurity,
   ExistingHostsProps,
   MachineCertificates,
   MesosMasters,
@@ -38,6 +39,7 @@ export function masterMachines(props: Partial<MesosMastersProps> = {}, hosts: Pa
     port: MASTER_PORT,
     tls: MesosTls.mutual(MachineCertificates.fromAuthority({ certificate: unused, privateKey: unused })),
     zkAuthentication: { username: "mesos", password: Secret.unsafePlainText(ZK_PASSWORD) },
+    security: ClusterSecurity.open(),
     ...props,
   });
   return [...machineConfigs(stack).values()];

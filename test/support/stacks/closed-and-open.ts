@@ -1,6 +1,14 @@
 import { Construct } from "constructs";
 import { Platform } from "../../../examples/platform/stack";
-import { ClusterNetwork, MesosAgentPool, MesosMasters, MesosResources, NodeGroup, ZooKeeperEnsemble } from "../../../lib";
+import {
+  ClusterNetwork,
+  ClusterSecurity,
+  MesosAgentPool,
+  MesosMasters,
+  MesosResources,
+  NodeGroup,
+  ZooKeeperEnsemble,
+} from "../../../lib";
 
 /** The example `platform`, and an open cluster in the same stack and network. */
 export class ClosedAndOpen extends Platform {
@@ -10,7 +18,7 @@ export class ClosedAndOpen extends Platform {
 
     const nodes = new NodeGroup(this, "Ci", { network, instanceType: "m6i.xlarge" });
     const zooKeeper = new ZooKeeperEnsemble(this, "CiZooKeeper", { nodes });
-    const masters = new MesosMasters(this, "CiMasters", { nodes, zooKeeper });
+    const masters = new MesosMasters(this, "CiMasters", { nodes, zooKeeper, security: ClusterSecurity.open() });
     new MesosAgentPool(this, "CiAgents", { nodes, masters, resources: MesosResources.parse("mem:12288") });
   }
 }

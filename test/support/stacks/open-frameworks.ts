@@ -3,6 +3,7 @@ import { TerraformStack } from "cdktf";
 import { Construct } from "constructs";
 import {
   ClusterNetwork,
+  ClusterSecurity,
   DockerEngine,
   Duration,
   MachineAccess,
@@ -37,7 +38,12 @@ export class OpenFrameworks extends TerraformStack {
     const access = MachineAccess.systemsManager();
     const nodes = new NodeGroup(this, "Nodes", { network, hostnamePrefix: "master", instanceType: "m6i.xlarge", access });
     const zooKeeper = new ZooKeeperEnsemble(this, "ZooKeeper", { nodes });
-    const masters = new MesosMasters(this, "Masters", { nodes, zooKeeper, cluster: "applications" });
+    const masters = new MesosMasters(this, "Masters", {
+      nodes,
+      zooKeeper,
+      cluster: "applications",
+      security: ClusterSecurity.open(),
+    });
     new MesosAgentPool(this, "Agents", { masters, size: 3, docker: DockerEngine.vendor(), attributes: { disk: "ssd" } });
 
     const marathon = new MarathonService(this, "Marathon", {

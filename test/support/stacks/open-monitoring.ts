@@ -4,6 +4,7 @@ import { Construct } from "constructs";
 import {
   AgentScaling,
   ClusterNetwork,
+  ClusterSecurity,
   MachineAccess,
   MachineDefaults,
   MarathonService,
@@ -30,7 +31,7 @@ export class OpenMonitoring extends TerraformStack {
     });
     const nodes = new NodeGroup(this, "Nodes", { network, instanceType: "m6i.large" });
     const zooKeeper = new ZooKeeperEnsemble(this, "ZooKeeper", { nodes });
-    const masters = new MesosMasters(this, "Masters", { nodes, zooKeeper });
+    const masters = new MesosMasters(this, "Masters", { nodes, zooKeeper, security: ClusterSecurity.open() });
     new MesosAgentPool(this, "Agents", { masters, scaling: AgentScaling.between(2, 10) });
     const marathon = new MarathonService(this, "Marathon", { masters });
     new TraefikDiscovery(this, "Traefik", { marathon });

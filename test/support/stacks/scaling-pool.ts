@@ -1,5 +1,6 @@
 import {
   AgentScaling,
+  ClusterSecurity,
   MesosAgentPool,
   MesosAgentPoolProps,
   MesosMasters,
@@ -15,6 +16,6 @@ export function scalingPool(
   stack = newStack(),
 ): MesosAgentPool {
   const zooKeeper = new ZooKeeperEnsemble(stack, "ZooKeeper", { network: newNetwork(stack) });
-  const masters = new MesosMasters(stack, "Masters", { zooKeeper, ...ofMasters });
+  const masters = new MesosMasters(stack, "Masters", { zooKeeper, security: ClusterSecurity.open(), ...ofMasters });
   return new MesosAgentPool(stack, "Workers", { masters, scaling: AgentScaling.between(1, 10), ...props });
 }
