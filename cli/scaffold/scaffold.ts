@@ -18,8 +18,6 @@ export function archiveName({ name, version }: LibraryPackage): string {
   return `${name}-${version}.tgz`;
 }
 
-export const CONTEXT = { "mesos-constructs:strictProperties": true, "mesos-constructs:terraformVersion": "Terraform 1.7" };
-
 const TEST = `import { TerraformStack } from "cdktf";
 import { SynthesizedCluster } from "mesos-constructs";
 import { stack } from "./main";
@@ -46,7 +44,7 @@ const JEST_SETUP = `const { mkdtempSync, rmSync } = require("node:fs");
 const { tmpdir } = require("node:os");
 const { join } = require("node:path");
 
-// Only cdktn reads cdktf.json. Without its context, tests would ignore settings such as strictProperties.
+// Only cdktn reads cdktf.json. Without its context, tests would synthesize a different stack.
 process.env.CDKTF_CONTEXT_JSON = JSON.stringify(require("./cdktf.json").context ?? {});
 
 // Importing main.ts synthesizes the app. That must not change cdktf.out, which the operating commands read.
@@ -140,7 +138,6 @@ export function scaffold(stackName: string, library: LibraryPackage, options: Pa
       app: "npx tsx --no-deprecation main.ts",
       projectId: stackName,
       sendCrashReports: "false",
-      context: CONTEXT,
     }),
     "jest.config.json": json({ transform: { "\\.ts$": "@swc/jest" }, setupFilesAfterEnv: ["./jest.setup.js"] }),
     "jest.setup.js": JEST_SETUP,

@@ -3,7 +3,7 @@ import { nameFromId } from "../core/names";
 import { JenkinsMesos } from "../jenkins";
 import { MarathonApplicationSettings } from "../marathon";
 import { MetronomeJobSettings } from "../metronome";
-import { BackupProps } from "../nodes";
+import { DefaultSetting, MachineDefaults, MachineDefaultsProps } from "../nodes";
 import { ChangedDefault, UpgradeGuard } from "../record/upgrade-guard";
 import { instancesBeforeVersion5 } from "./application-instances";
 import type { ClusterApplicationOptions } from "./cluster-application";
@@ -86,7 +86,8 @@ export function guardJenkins(jenkins: JenkinsMesos, { frameworkName, administrat
 }
 
 /** In 0.4.0, the cluster's own `backup` replaced that of an outer scope. */
-export function guardAgentBackups(cluster: IConstruct, own?: BackupProps, inherited?: BackupProps): void {
+export function guardAgentBackups(cluster: IConstruct, { backup: own, ignoreDefaults = [] }: MachineDefaultsProps): void {
+  const inherited = ignoreDefaults.includes(DefaultSetting.BACKUP) ? undefined : MachineDefaults.of(cluster).backup;
   const losesBackups = own !== undefined && own.includeAgents === undefined && inherited?.includeAgents === false;
   guard(cluster, [
     losesBackups && {

@@ -9,9 +9,8 @@ import { MetronomeJob, MetronomeService } from "../metronome";
 import { markPartOfMesosCluster } from "../migrations/cluster-parts";
 import { MesosMetrics, MetricsDestination } from "../monitoring";
 import { ClusterNetwork, IClusterNetwork } from "../network";
-import { DefaultSetting, MachineDefaults, NodeGroup } from "../nodes";
+import { MachineDefaults, NodeGroup } from "../nodes";
 import { DockerEngine } from "../packages";
-import { MachineAccess } from "../remote";
 import { MesosTeam } from "../teams";
 import { TraefikDiscovery } from "../traefik";
 import { ZooKeeperEnsemble } from "../zookeeper";
@@ -189,18 +188,10 @@ export class MesosCluster extends Construct implements IMesosCluster {
     return markPartOfMesosCluster(jenkins);
   }
 
-  /** A company's defaults take precedence over the cluster's. */
   private createMachineDefaults(): MachineDefaults {
-    const outer = MachineDefaults.of(this);
-    const { machineDefaults: own = {} } = this.props;
-    const inherits = (setting: DefaultSetting) => own.ignoreDefaults?.includes(setting) !== true;
-
-    const access = inherits(DefaultSetting.ACCESS) ? (outer.access ?? MachineAccess.systemsManager()) : undefined;
-    const inherited = inherits(DefaultSetting.BACKUP) ? (outer.backup ?? {}) : undefined;
-    const given = own.backup ?? inherited;
-    const backup = given && { includeAgents: inherited?.includeAgents ?? true, ...given };
-    guardAgentBackups(this, own.backup, inherited);
-    return new MachineDefaults(this, "Defaults", { access, ...own, backup });
+    const { machineDefaults = {} } = this.props;
+    guardAgentBackups(this, machineDefaults);
+    return markPartOfMesosCluster(new MachineDefaults(this, "Defaults", machineDefaults));
   }
 
   private createNetwork(): ClusterNetwork {

@@ -29,7 +29,8 @@ export interface MachineOptions extends CommonMachineOptions {
   /**
    * Image of the machines, which must contain `operatingSystem`. Existing instances keep their image until you replace them.
    *
-   * Synthesis cannot see whether the image of `MachineImage.ami()` has the Systems Manager agent.
+   * Synthesis cannot see whether your own image has the Systems Manager agent. It assumes so for Ubuntu and Debian. If the agent is missing, set
+   * `access` to SSH, or the deployment fails when it waits for the first boot.
    *
    * @default - the vendor's latest image for the processor of `instanceType`, or for x86_64 if the type is a reference; required
    * for CentOS 7 and RHEL 7
@@ -73,10 +74,10 @@ export interface MachineOptions extends CommonMachineOptions {
   readonly rootVolumeKmsKeyId?: string;
 
   /**
-   * Scheduled snapshots of the data volumes of ZooKeeper, masters, Jenkins, and your own frameworks on these machines. With
-   * `includeAgents`, also of the persistent volumes of applications. Turning it on or off restarts nothing.
+   * Scheduled snapshots of the data volumes of ZooKeeper, masters, agents, Jenkins, and your own frameworks on these machines. To turn
+   * them off, set `ignoreDefaults: [DefaultSetting.BACKUP]`. Turning them on or off restarts nothing.
    *
-   * @default - the backup of `MachineDefaults`, or only final snapshots
+   * @default - the backup of `MachineDefaults`, or daily snapshots that are kept for seven days
    */
   readonly backup?: BackupProps;
 
@@ -126,7 +127,11 @@ export interface MachineOptions extends CommonMachineOptions {
    * To show the progress of a long step, the library sends a short command to Systems Manager about every 20 seconds. These commands appear in
    * CloudTrail and in the history of Run Command.
    *
-   * @default - none; changes stay pending until you replace the instance, and every plan lists them
+   * With `ignoreDefaults: [DefaultSetting.ACCESS]`, Terraform does not connect. Changes then stay pending until you replace the instance, and
+   * every plan lists them.
+   *
+   * @default - the access of `MachineDefaults`, or Systems Manager. Synthesis fails if the image lacks its agent, as the vendors' images of
+   * Debian, CentOS, and RHEL do, unless a `MachineContent` installs `amazon-ssm-agent`
    */
   readonly access?: MachineAccess;
 

@@ -17,7 +17,7 @@ import { NodeRole } from "./aws/node-role";
 import { checkInstanceType } from "./aws/plan-checks";
 import { PolicyStatement } from "./aws/policy-statement";
 import { placeMembers, Spread } from "./aws/spread";
-import { withDefaults } from "./defaults/machine-defaults";
+import { withBuiltInDefaults } from "./defaults/built-in-defaults";
 import { MachineOptions } from "./machine-options";
 import { MachineSet } from "./machine-set";
 import { INamedNodes } from "./nodes";
@@ -99,7 +99,7 @@ export class NodeGroup extends Construct implements INamedNodes {
   public constructor(scope: Construct, id: string, props: NodeGroupProps) {
     super(scope, id);
     const own = checkProperties(this, "NodeGroupProps", props);
-    props = withDefaults(this, own);
+    props = withBuiltInDefaults(this, own);
     const { path } = this.node;
     const { network, access, size = 3, hostnamePrefix = hostnamePrefixOf(this) } = props;
     if (props.members === undefined) {

@@ -23,7 +23,7 @@ import { machineSpec } from "./aws/machine-spec";
 import { NodeRole } from "./aws/node-role";
 import { checkInstanceType } from "./aws/plan-checks";
 import { PolicyStatement } from "./aws/policy-statement";
-import { withDefaults } from "./defaults/machine-defaults";
+import { withBuiltInDefaults } from "./defaults/built-in-defaults";
 import { LargePools, MAX_SMALL_POOL } from "./large-pools";
 import { MachineOptions } from "./machine-options";
 import { MachineSet } from "./machine-set";
@@ -86,7 +86,7 @@ export class NodePool extends Construct implements INodes {
   public constructor(scope: Construct, id: string, props: NodePoolProps) {
     super(scope, id);
     const own = checkProperties(this, "NodePoolProps", props);
-    props = withDefaults(this, own);
+    props = withBuiltInDefaults(this, own);
     const { path } = this.node;
     const { access, network, size, hostnamePrefix: prefix = hostnamePrefixOf(this) } = props;
     checkPrefix(path, prefix);
@@ -134,7 +134,7 @@ export class NodePool extends Construct implements INodes {
     if (access === undefined && props.batchSize !== undefined) {
       throw new ConfigurationError(path, {
         what: "batchSize has no effect without access",
-        fix: "set access, or remove batchSize",
+        fix: "remove batchSize, or remove DefaultSetting.ACCESS from ignoreDefaults",
       });
     }
 

@@ -4,22 +4,16 @@ import { useOriginsOf } from "../core/file-origins";
 import { markAsLibraryConstruct } from "../core/lasting-path";
 import { isPlainObject } from "../core/plain-object";
 import { suggest } from "../core/suggest";
-import { WarningDetails } from "../core/warning-ids";
-import { warn } from "../core/warnings";
 import { escapeTags } from "../terraform/tags";
 import { checkPackages } from "./check-packages";
 import { Place } from "./misplaced-properties";
-import { PendingWarnings } from "./pending-warnings";
 import { howToSet } from "./property-examples";
 import { exported, INTERFACES, isInstance, Methods, noun, PRIMITIVES, PropertyTypes } from "./property-types";
 import { isReference, isScalarReference, mapItems, mapValues, typedReference, untypedValue } from "./reference-types";
-import { equivalentOf, fixForUnknown, lostRestriction } from "./unknown-properties";
+import { equivalentOf, fixForUnknown } from "./unknown-properties";
 import { checkAttribute } from "./wrong-attributes";
 
-/** The context key that makes unknown properties an error. */
-const STRICT = "mesos-constructs:strictProperties";
-
-/** It passes options on to its parts, which would report an unknown property again, or even use it. */
+/** Its methods create parts, so their errors can name the part. */
 const COMPOSITE = "MesosCluster";
 
 /**
@@ -40,10 +34,10 @@ export function checkProperties<T extends object>(
   checkPackages(construct);
   markAsLibraryConstruct(construct);
   useOriginsOf(construct);
-  const checker = new Checker(construct.node.path, type === `${COMPOSITE}Props`);
+  const checker = new Checker(construct.node.path);
   const checked = checker.check("", type, properties ?? ({} as T));
   checkAll(
-    () => report(construct, checker.unknown, checker.errors),
+    () => throwAll(checker.errors),
     () => checkSettings?.(construct.node.path, checked),
   );
   return checked;
@@ -78,63 +72,39 @@ export function checkArgumentsOfMethod(holder: object, owner: string, name: stri
 
     const parent = owner === COMPOSITE && Construct.isConstruct(this) ? this : undefined;
     const path = parent !== undefined && typeof values[0] === "string" ? `${parent.node.path}/${values[0]}` : `${key}()`;
-    const checker = new Checker(path, parent !== undefined);
+    const checker = new Checker(path);
     const checked = checker.check("", key, named);
-    // Without the unknown property, the new part could fail with an error that hides the cause.
-    throwAll([...checker.errors, ...(parent === undefined ? [] : strictErrors(parent, path, checker.unknown))]);
+    throwAll(checker.errors);
 
     const result = method.apply(
       this,
       parameters.flatMap((each) => (each.startsWith("...") ? checked[each] : [checked[each]])),
     );
 
-    const { unknown } = checker;
     // An object such as a `TaskRole` belongs to the construct in its `_scope`.
     const construct = [result, values[0], this, (this as { _scope?: unknown } | undefined)?._scope].find(Construct.isConstruct);
     if (construct !== undefined) {
       checkPackages(construct);
-      report(construct, unknown);
-    } else if (unknown.length > 0 && result instanceof Object) {
-      PendingWarnings.of(result).warnings = unknown.map(({ id, what, fix }) => ({ id, what: `in ${key}(), ${what}`, fix }));
     }
     return result;
   };
 }
 
-/** By default, an unknown property is no error, because several constructs can share an object with options. */
-function report(construct: IConstruct, unknown: readonly WarningDetails[], errors: readonly ConfigurationError[] = []): void {
-  throwAll([...errors, ...strictErrors(construct, construct.node.path, unknown)]);
-  unknown.forEach(({ id, what, fix }) => warn(construct, id, `${what}; ${fix}`));
-}
-
-function strictErrors(scope: IConstruct, path: string, unknown: readonly WarningDetails[]): ConfigurationError[] {
-  const isStrict = unknown.length > 0 && String(scope.node.tryGetContext(STRICT)) === "true";
-  return isStrict ? unknown.map((details) => new ConfigurationError(path, details)) : [];
-}
-
 class Checker {
-  /** A message for each unknown property. */
-  public readonly unknown: WarningDetails[] = [];
-
-  /** An error for each missing property and each wrong type. */
+  /** An error for each unknown or missing property, and each wrong type. */
   public readonly errors: ConfigurationError[] = [];
 
   /** The objects around the current value, with the nearest first. */
   private readonly enclosing: Place[] = [];
 
-  public constructor(
-    private readonly path: string,
-    private readonly dropsUnknown: boolean,
-  ) {}
+  public constructor(private readonly path: string) {}
 
   /** Returns the prepared properties, which are valid only if there are no `errors`. */
   public check<T extends object>(prefix: string, type: string, properties: T): T {
     const types = INTERFACES[type] as PropertyTypes;
     const values = properties as Readonly<Record<string, unknown>>;
-    const unknown = this.checkNames(prefix, type, values);
-    const changed: Record<string, unknown> = this.dropsUnknown
-      ? Object.fromEntries(unknown.map((name) => [name, undefined]))
-      : {};
+    this.checkNames(prefix, type, values);
+    const changed: Record<string, unknown> = {};
 
     this.enclosing.unshift({ prefix, type });
     for (const [key, expected] of Object.entries(types)) {
@@ -161,8 +131,7 @@ class Checker {
         );
   }
 
-  /** Returns the unknown names. */
-  private checkNames(prefix: string, type: string, values: Readonly<Record<string, unknown>>): string[] {
+  private checkNames(prefix: string, type: string, values: Readonly<Record<string, unknown>>): void {
     const types = INTERFACES[type] as PropertyTypes;
     const isSet = (name: string) => values[name] !== undefined && values[name] !== null;
     const known = Object.keys(types).map((key) => key.replace("?", ""));
@@ -181,20 +150,14 @@ class Checker {
         misspelled.push(meant);
         continue;
       }
-      const restriction = lostRestriction(prefix, type, name);
-      if (restriction !== undefined) {
-        this.refuse(restriction);
-        continue;
-      }
       const fix = fixForUnknown(prefix, type, name, unset, this.enclosing);
-      this.unknown.push({ id: "unknown-property", what: `the property ${prefix}${name} does not exist and has no effect`, fix });
+      this.refuse({ what: `the property ${prefix}${name} does not exist and has no effect`, fix });
     }
     // An instance of the wrong class is one mistake.
     missing
       .slice(0, isPlainObject(values) ? undefined : 1)
       .filter((name) => !misspelled.includes(name))
       .forEach((name) => this.refuse({ what: `${prefix}${name} is required`, fix: howToSet(`${type}.${name}`, types[name]) }));
-    return unknown;
   }
 
   private refuse(details: ErrorDetails): void {
@@ -204,8 +167,7 @@ class Checker {
   /** Finds objects in template strings, such as a `Secret`. */
   private checkText(name: string, value: unknown): void {
     if (typeof value === "string" && value.includes("[object Object]")) {
-      this.unknown.push({
-        id: "object-in-text",
+      this.refuse({
         what: `${name} contains [object Object], because an object was put into text`,
         fix: "remove it; a Secret works only as the whole value of a property for secrets, such as secretEnv",
       });
@@ -280,7 +242,6 @@ class Checker {
     if (isPlainObject(INTERFACES[type])) {
       return this.check(`${name}.`, type, value as object);
     }
-    this.unknown.push(...PendingWarnings.takeFrom(value));
     return isPlainObject(value) && INTERFACES[type] === undefined ? untypedValue(this.path, name, value) : value;
   }
 }

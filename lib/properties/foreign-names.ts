@@ -154,5 +154,19 @@ const CLUSTERS: readonly ForeignNames[] = [
   { names: ["publicLoadBalancer"], ours: ["internetFacing", "publicHttps", "https.internetFacing"] },
 ];
 
+/** Without these fields of IAM, Terraform, and the AWS CDK, a statement would allow more. So "remove it" would be bad advice. */
+const STATEMENTS: readonly ForeignNames[] = [
+  {
+    names: ["condition", "Condition"],
+    ours: ["conditions"],
+    example: '{ StringEquals: { "aws:RequestedRegion": "eu-west-1" } }',
+  },
+  {
+    names: ["notActions", "NotAction", "notResources", "NotResource"],
+    beside: "actions",
+    advice: "list only the wanted actions and resources, or add a statement with PolicyEffect.DENY",
+  },
+];
+
 /** The first entry that fits an interface applies. */
-export const FOREIGN_NAMES: readonly ForeignNames[] = [...CLUSTERS, ...WORKLOADS, ...SCALING, ...MACHINES];
+export const FOREIGN_NAMES: readonly ForeignNames[] = [...CLUSTERS, ...WORKLOADS, ...SCALING, ...MACHINES, ...STATEMENTS];

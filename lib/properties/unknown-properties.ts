@@ -1,5 +1,4 @@
 /** Finds the property that a user means by a name that an interface lacks. */
-import { ErrorDetails } from "../core/errors";
 import { isPlainObject } from "../core/plain-object";
 import { suggest } from "../core/suggest";
 import { FOREIGN_NAMES } from "./foreign-names";
@@ -47,24 +46,6 @@ export function fixForUnknown(
     return `did you mean ${prefix}${similar}?${move === undefined ? "" : ` Otherwise, ${move}`}`;
   }
   return move ?? fixForOtherConstruct(name) ?? "remove it";
-}
-
-/** The fields with which IAM, Terraform, and the AWS CDK restrict a statement, and our forms of them. */
-const RESTRICTIONS: Readonly<Record<string, string>> = {
-  conditions: 'use conditions, such as { StringEquals: { "aws:RequestedRegion": "eu-west-1" } }',
-  effect: "use effect, such as PolicyEffect.DENY",
-  notactions: "list only the wanted actions, or add a statement with PolicyEffect.DENY",
-  notresources: "list only the wanted resources, or add a statement with PolicyEffect.DENY",
-};
-
-/** An unknown property is always an error if a permission would be wider without it. */
-export function lostRestriction(prefix: string, type: string, name: string): ErrorDetails | undefined {
-  // A misspelled `actions` or `resources` is as similar to its negation.
-  const candidates = Object.keys(RESTRICTIONS).filter((each) => /^not/i.test(name) === each.startsWith("not"));
-  const meant = type === "PolicyStatement" ? suggest(name.toLowerCase(), candidates) : undefined;
-  return meant === undefined
-    ? undefined
-    : { what: `there is no property ${prefix}${name}, so the statement would lose this restriction`, fix: RESTRICTIONS[meant] };
 }
 
 /** What an interface has in place of a name from a different tool. */

@@ -44,7 +44,6 @@ export class Project {
       app: "npx tsx --no-deprecation main.ts",
       projectId: place.run,
       sendCrashReports: "false",
-      context: { "mesos-constructs:strictProperties": true },
     });
     this.writeJson("settings.json", place);
   }

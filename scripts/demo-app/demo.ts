@@ -57,18 +57,13 @@ async function synthesize(): Promise<string[]> {
     rmSync(folder, { recursive: true, force: true });
     mkdirSync(folder, { recursive: true });
   }
-  const settings = JSON.parse(readFileSync(join(EXAMPLE, "cdktf.json"), "utf8")) as { app: string; context?: object };
+  const settings = JSON.parse(readFileSync(join(EXAMPLE, "cdktf.json"), "utf8")) as { app: string };
   // The app runs in a different folder, so its files, such as main.ts or .venv/bin/python, need absolute paths.
   const app = settings.app.replace(/\S*[./]\S+/g, (word) =>
     existsSync(resolve(EXAMPLE, word)) ? JSON.stringify(resolve(EXAMPLE, word)) : word,
   );
-  // The demo uses the Terraform that it finds, whichever version the app names.
   const hasTerraform = missingFor(terraformProgram).length === 0;
-  const context = {
-    ...settings.context,
-    ...(hasTerraform && { "mesos-constructs:terraformVersion": terraformProgram().release }),
-  };
-  writeFileSync(join(DEPLOYMENT, "cdktf.json"), JSON.stringify({ ...settings, app, context, output: undefined }));
+  writeFileSync(join(DEPLOYMENT, "cdktf.json"), JSON.stringify({ ...settings, app, output: undefined }));
   announce(`Synthesizing ${NAME}: ${cli.name} synth`, process.stdout);
   const terraform = hasTerraform ? terraformEnvironment([]) : process.env;
   await cli.run({ ...terraform, ...UNATTENDED }, "synth");

@@ -4,14 +4,12 @@ import { gte } from "semver";
 import { condaPackage } from "./conda";
 import { missingFor, SetupError } from "./setup-error";
 
-const OLDEST_VERSION = "1.5.0";
+const OLDEST_VERSION = "1.7.0";
 const CONDA_VERSION = "1.14.9";
 
 /** Terraform, or OpenTofu in its place. */
 export interface TerraformProgram {
   readonly command: string;
-  /** Such as `Terraform 1.7.5`. */
-  readonly release: string;
   /** Such as `linux_amd64`. */
   readonly platform: string;
   /** The registry that a source such as `hashicorp/aws` refers to. */
@@ -53,5 +51,5 @@ function inspect(command: string): TerraformProgram | undefined {
     return undefined;
   }
   const registry = name === "OpenTofu" ? "registry.opentofu.org" : "registry.terraform.io";
-  return { command, release: `${name} ${version}`, platform, registry };
+  return { command, platform, registry };
 }

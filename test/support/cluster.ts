@@ -25,14 +25,8 @@ export function newNetwork(stack: TerraformStack, props: Partial<ClusterNetworkP
 
 /** Advice for production, which the small stacks of most tests do not follow. Its own tests use `warningsWithId()`. */
 const PRODUCTION_ADVICE: ReadonlySet<string> = new Set<WarningId>([
-  "forged-forwarding-headers",
-  "machines-without-access",
-  "missing-protections",
-  "no-task-killing",
   "old-operating-system",
-  "open-cluster",
   "scaling-without-mirror",
-  "unmaintained-traefik",
   "traefik-without-clients",
 ]);
 

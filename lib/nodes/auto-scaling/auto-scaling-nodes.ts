@@ -24,7 +24,8 @@ import { regionOf } from "../aws/location";
 import { machineSpec, MachineSpec, oldCloudInit } from "../aws/machine-spec";
 import { checkInstanceType, checkInstanceTypes } from "../aws/plan-checks";
 import { UserData } from "../aws/user-data";
-import { vendorKeysOf, withDefaults } from "../defaults/machine-defaults";
+import { withBuiltInDefaults } from "../defaults/built-in-defaults";
+import { vendorKeysOf } from "../defaults/machine-defaults";
 import { addDescription, firstBootOf } from "../description-local";
 import { MachineBuilder } from "../machine-builder";
 import { MachineOptions } from "../machine-options";
@@ -74,7 +75,7 @@ export class AutoScalingNodes extends Construct implements INodes {
   public constructor(scope: Construct, id: string, own: AutoScalingNodesProps) {
     super(scope, id);
     const { path } = this.node;
-    const { network, hostnamePrefix: prefix, scaling, capacity, drainSeconds, ...options } = withDefaults(this, own);
+    const { network, hostnamePrefix: prefix, scaling, capacity, drainSeconds, ...options } = withBuiltInDefaults(this, own);
     const spec = scalingSpec(path, options, capacity);
     this.operatingSystem = spec.operatingSystem;
     checkLater(this, () => ({ warnings: [keyPolicyWarning(options), neverWakesWarning(scaling)] }));

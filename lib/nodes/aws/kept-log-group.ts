@@ -2,7 +2,7 @@ import { Construct } from "constructs";
 import { CloudwatchLogGroup, DataAwsCloudwatchLogGroups } from "../../core/aws";
 import { followProviderOf } from "../../terraform/aws-provider";
 import { terraformAddress } from "../../terraform/dependencies";
-import { acceptsConditionalImports } from "../../terraform/removed-blocks";
+import { REQUIRED_VERSION } from "../../terraform/removed-blocks";
 
 interface KeptLogGroupProps {
   /** A literal. The path of the scope must contain it, because Terraform imports nothing to an address that is in its state. */
@@ -15,26 +15,21 @@ interface KeptLogGroupProps {
 /** A log group that stays in AWS when it leaves the stack, and that Terraform imports when it returns. */
 export class KeptLogGroup extends CloudwatchLogGroup {
   /** Creating a group that exists is an error, and so is importing one that does not. */
-  private readonly existing?: DataAwsCloudwatchLogGroups;
+  private readonly existing: DataAwsCloudwatchLogGroups;
 
   public constructor(scope: Construct, props: KeptLogGroupProps) {
     super(scope, "kept-group", { ...props, skipDestroy: true });
-    if (acceptsConditionalImports(scope)) {
-      this.existing = new DataAwsCloudwatchLogGroups(scope, "existing", { logGroupNamePrefix: props.name });
-      followProviderOf(this.existing, this);
-    }
+    this.existing = new DataAwsCloudwatchLogGroups(scope, "existing", { logGroupNamePrefix: props.name });
+    followProviderOf(this.existing, this);
   }
 
   public override toTerraform(): object {
-    if (this.existing === undefined) {
-      return super.toTerraform();
-    }
     const names = `data.${this.existing.terraformResourceType}.${this.existing.friendlyUniqueId}.log_group_names`;
     const block = {
       for_each: `\${toset([for name in ${names} : name if name == "${this.nameInput}"])}`,
       to: terraformAddress(this),
       id: this.nameInput,
     };
-    return { ...super.toTerraform(), import: [block] };
+    return { ...super.toTerraform(), import: [block], ...REQUIRED_VERSION };
   }
 }

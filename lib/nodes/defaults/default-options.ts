@@ -1,6 +1,6 @@
-/** A default of `MachineDefaults`, for `ignoreDefaults`. */
+/** A default of machines, for `ignoreDefaults`. */
 export enum DefaultSetting {
-  /** Terraform does not connect to the machines. */
+  /** Terraform does not connect to the machines. Changes stay pending until you replace an instance, and a failed boot counts as success. */
   ACCESS = "access",
   /** The machines boot the vendor's latest image. */
   IMAGE = "image",
@@ -73,7 +73,8 @@ export interface CommonMachineOptions {
   readonly caCertificates?: string[];
 
   /**
-   * Settings that are not inherited from any `MachineDefaults` further up in the tree.
+   * Settings that are not inherited from any `MachineDefaults` further up in the tree. `ACCESS` and `BACKUP` also turn off the built-in
+   * defaults: Systems Manager and daily snapshots. A value that you set here or in an inner scope still applies.
    *
    * @default - all defaults apply
    */

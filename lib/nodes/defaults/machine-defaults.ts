@@ -19,7 +19,7 @@ export interface MachineDefaultsProps extends CommonMachineOptions {
   /**
    * How Terraform connects to running machines: SSH or AWS Systems Manager.
    *
-   * @default - the value of an outer scope, or no access
+   * @default - the value of an outer scope, or Systems Manager; existing hosts require SSH
    */
   readonly access?: MachineAccess;
 
@@ -59,10 +59,10 @@ export interface MachineDefaultsProps extends CommonMachineOptions {
   readonly kmsKeyArn?: string;
 
   /**
-   * Scheduled snapshots of the data volumes of ZooKeeper, masters, Jenkins, and your own frameworks. Existing hosts have no volumes, and get none.
+   * Scheduled snapshots of the data volumes of ZooKeeper, masters, agents, Jenkins, and your own frameworks. Existing hosts have no volumes, and get none.
    * An inner `backup` replaces only the fields that it sets.
    *
-   * @default - the value of an outer scope, or only final snapshots
+   * @default - the value of an outer scope, or daily snapshots that are kept for seven days
    */
   readonly backup?: BackupProps;
 
@@ -102,14 +102,15 @@ const KEY = text(KMS_KEY_ARN, "the ARN of a key, not of an alias", "arn:aws:kms:
  * Options of a component override the defaults, and inner scopes override outer scopes. Existing hosts inherit only `access`, `proxy`,
  * `caCertificates`, and `vendorKeys`.
  *
- * These defaults take precedence over the built-in defaults of a `MesosCluster`, but not over its `machineDefaults`.
+ * They also apply to a `MesosCluster` in the scope, unless its `machineDefaults` override them.
  *
  * @example
- * new MachineDefaults(stack, "Defaults", { access: MachineAccess.systemsManager(), tags: { team: "platform" } });
+ * new MachineDefaults(stack, "Defaults", { backup: { retention: Duration.days(30) }, tags: { team: "platform" } });
  */
 export class MachineDefaults extends Construct {
   /**
-   * The defaults that apply in a scope, except for `vendorKeys`. Your own construct can read them to set only the missing ones.
+   * The defaults that apply in a scope, except for `vendorKeys` and the built-in defaults. Your own construct can read them to set only
+   * the missing ones.
    *
    * @param scope an app, a stack, or a construct
    */
@@ -124,7 +125,10 @@ export class MachineDefaults extends Construct {
     const settings = ScopeSettings.of(scope);
     const { defaults: first, firstReader: reader } = settings;
     if (first !== undefined) {
-      throw new ConfigurationError(path, { what: `the scope already has the defaults ${first.path}`, fix: "combine the two" });
+      throw new ConfigurationError(path, {
+        what: `the scope already has the defaults ${first.owner.node.path}`,
+        fix: "combine the two",
+      });
     }
     if (reader !== undefined) {
       throw new ConfigurationError(path, {
@@ -135,7 +139,7 @@ export class MachineDefaults extends Construct {
     // Reports mistakes here, and not at the first machine.
     outboundSettings(path, props);
     withDefaults(this, props);
-    settings.defaults = { path, values: props, keys: resolveVendorKeys(path, props.vendorKeys) };
+    settings.defaults = { owner: this, values: props, keys: resolveVendorKeys(path, props.vendorKeys) };
   }
 
   /**
@@ -164,7 +168,7 @@ export function followDefaultsOf(component: IConstruct, masters: IConstruct | un
 }
 
 /** The defaults for a construct, with the weakest first. */
-function defaultsAround({ node: { scopes } }: IConstruct): ScopeDefaults[] {
+export function defaultsAround({ node: { scopes } }: IConstruct): ScopeDefaults[] {
   const masters = scopes.flatMap((scope) => ScopeSettings.of(scope).masters ?? []);
   const clusterScopes = masters.flatMap((each) => ScopeSettings.of(each).clusterDefaults?.node.scopes ?? []);
   return [...new Set([...clusterScopes, ...scopes])].flatMap((scope) => ScopeSettings.of(scope).defaults ?? []);
@@ -212,7 +216,7 @@ export function withDefaults<Options extends MachineDefaultsProps>(construct: IC
   const { operatingSystem = system } = options;
   if (image !== undefined && options.image === undefined && operatingSystem.toString() !== system.toString()) {
     throw new ConfigurationError(path, {
-      what: `operatingSystem must be ${system.toString()} for the image of ${nearest.path}`,
+      what: `operatingSystem must be ${system.toString()} for the image of ${nearest.owner.node.path}`,
       got: operatingSystem.toString(),
       fix: "set operatingSystem beside that image, set image here too, or add DefaultSetting.IMAGE to ignoreDefaults",
     });

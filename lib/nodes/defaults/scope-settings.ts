@@ -6,7 +6,7 @@ import type { MachineDefaults, MachineDefaultsProps } from "./machine-defaults";
 
 /** The values of one `MachineDefaults`. */
 export interface ScopeDefaults {
-  readonly path: string;
+  readonly owner: IConstruct;
   /** The values without those of outer scopes. */
   readonly values: MachineDefaultsProps;
   readonly keys: VendorKeys;

@@ -1,10 +1,10 @@
 import { Duration } from "../../core/duration";
 
 /**
- * Scheduled snapshots of the data volumes of ZooKeeper, masters, Jenkins, and your own frameworks, with Amazon Data Lifecycle Manager. Agents'
- * volumes get them only with `includeAgents`, and the volumes of `MachineContent` get none.
+ * Scheduled snapshots of the data volumes of ZooKeeper, masters, agents, Jenkins, and your own frameworks, with Amazon Data Lifecycle
+ * Manager. The volumes of `MachineContent` get none.
  *
- * Services keep running during a snapshot. Snapshots have the tags and the KMS key of their volume. If you remove `backup` or destroy the stack,
+ * Services keep running during a snapshot. Snapshots have the tags and the KMS key of their volume. If you turn off backups or destroy the stack,
  * the snapshots stay until you delete them.
  *
  * Snapshots stay in the cluster's account and region. If your key's policy does not defer to IAM, add the backup's role to that
@@ -30,7 +30,7 @@ export interface BackupProps {
    * Whether the volumes of agents get snapshots too: that of `workDir`, and `mountDisks`. They contain the persistent volumes of applications,
    * and also the sandboxes of all tasks. Autoscaling pools have no such volumes.
    *
-   * @default - false, and synthesis warns if the agents can have persistent volumes of this app
+   * @default true
    */
   readonly includeAgents?: boolean;
 

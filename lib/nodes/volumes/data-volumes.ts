@@ -137,7 +137,7 @@ export class DataVolumes extends TerraformElement {
         }
       });
     }
-    return { ...(moved.length === 0 ? {} : { moved }), ...removedBlocks(this.machine, left) };
+    return { ...(moved.length === 0 ? {} : { moved }), ...removedBlocks(left) };
   }
 
   /** The ID and address of a resource, even if it does not exist. */

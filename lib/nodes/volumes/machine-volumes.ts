@@ -70,8 +70,8 @@ export class MachineVolumes {
   public expectBackup({ includeAgents }: BackupProps): void {
     const warning: WarningDetails = {
       id: "nothing-to-back-up",
-      what: "backup has no effect, because these machines have no data volume of ZooKeeper, a master, Jenkins, or a framework",
-      fix: "set it on the machines of those components, or in MachineDefaults. For the volumes of agents, set its includeAgents",
+      what: "backup has no effect, because these machines have no data volume that it includes",
+      fix: "set it on the machines of ZooKeeper, masters, fixed agents, Jenkins, or a framework, or in MachineDefaults",
     };
     const error = {
       what: "backup.includeAgents requires agents with data volumes, and these machines have none",

@@ -1,5 +1,4 @@
 import { Remedy } from "../../../../../lib/core/errors";
-import { CONTEXT } from "../../../../scaffold/scaffold";
 import { identifiersIn, isList } from "../code/code";
 import { printLine } from "../code/print";
 import { Program, Statement } from "../code/program";
@@ -56,7 +55,7 @@ export function trialScript(program: Program, statements: readonly Statement[], 
   return `const { ${sources.cdktf.join(", ")} } = cdktf;
 const { ${sources["mesos-constructs"].join(", ")} } = library;
 ${sources["./hosts"].map((name) => `const ${name} = ${printLine(listOf(name))};`).join("\n")}
-const stack = new cdktf.TerraformStack(new cdktf.App({ context: ${JSON.stringify(CONTEXT)}, stackTraces: false }), "trial");
+const stack = new cdktf.TerraformStack(new cdktf.App({ stackTraces: false }), "trial");
 const errors = [];
 const attempt = (index, create) => {
   try {
