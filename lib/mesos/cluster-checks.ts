@@ -91,7 +91,7 @@ export function checkFaultDomain(agents: Construct, nodes: INodes, masters: IMes
     warn(
       agents,
       "missing-fault-domain",
-      `flags.domain is not set, but the masters have one. Frameworks see the agents in the region of the masters, without a zone; set it${nodes._machines.isInAws ? ", or zoneAware" : ""}`,
+      `flags.domain is not set, but the masters have one. Frameworks see the agents in the region of the masters, without a zone; set it${nodes._machines.isInAws ? ", or remove `zoneAware: false`" : ""}`,
     );
   }
 }

@@ -15,7 +15,7 @@ export interface AgentPoolDefaults {
   /**
    * Whether agents in AWS have their availability zone as the attribute `zone`.
    *
-   * @default - true only with `scaling`
+   * @default true
    */
   readonly zoneAware?: boolean;
 

@@ -94,7 +94,7 @@ export interface MesosAgentPoolOptions extends MachineOptions, MesosDaemonProps,
    * Whether each agent has its availability zone as the attribute `zone`, and as its fault domain if the masters have one. Your own
    * `attributes.zone` and `flags.domain` take precedence. After a change, the agents register with new IDs. Not for existing hosts.
    *
-   * @default - true with `scaling`, otherwise false
+   * @default - true in AWS
    */
   readonly zoneAware?: boolean;
 

@@ -47,9 +47,9 @@ export function readProperties(pool: Construct, given: MesosAgentPoolProps): Mes
 }
 
 /** Adds the settings that follow from the zones and the local disks of the machines. */
-export function withMachineSettings({ node }: Construct, nodes: INodes, props: MesosAgentPoolProps): MesosAgentPoolProps {
-  const withZones = { ...props, ...zoneSettings(node.path, nodes, props) };
-  return { ...withZones, ...instanceStoreSettings(node.path, nodes, withZones) };
+export function withMachineSettings(pool: Construct, nodes: INodes, props: MesosAgentPoolProps): MesosAgentPoolProps {
+  const withZones = { ...props, ...zoneSettings(pool, nodes, props) };
+  return { ...withZones, ...instanceStoreSettings(pool.node.path, nodes, withZones) };
 }
 
 /** Applies the defaults, and what the agents inherit from their masters. */

@@ -1,17 +1,23 @@
+import { Construct } from "constructs";
 import { ConfigurationError } from "../../../core/errors";
 import { TerraformStack } from "../../../core/terraform";
 import { placeholder } from "../../../machine/placeholders";
+import { guardAgentZones } from "../../../migrations/agent-zones";
 import { INodes } from "../../../nodes/nodes";
 import { terraformAddress } from "../../../terraform/dependencies";
 import type { IMesosAgentPool } from "../../cluster";
+import { isAtLeast } from "../../flags/mesos-build";
 import type { MesosAgentPoolProps } from "../mesos-agent-pool-props";
 
 /** Stands for the availability zone of each agent. */
 export const ZONE = placeholder("zone");
 
+const DOMAIN_SINCE = "1.4.0";
+
 /** The attribute `zone` and the fault domain of agents with `zoneAware`. The user's own values take precedence. */
-export function zoneSettings(path: string, nodes: INodes, props: MesosAgentPoolProps): Partial<MesosAgentPoolProps> {
-  const { zoneAware = props.scaling !== undefined, attributes, flags, masters } = props;
+export function zoneSettings(pool: Construct, nodes: INodes, props: MesosAgentPoolProps): Partial<MesosAgentPoolProps> {
+  const { path } = pool.node;
+  const { zoneAware = nodes._machines.isInAws, attributes, flags, masters, packages, scaling } = props;
   if (!zoneAware) {
     return {};
   }
@@ -24,6 +30,17 @@ export function zoneSettings(path: string, nodes: INodes, props: MesosAgentPoolP
   // Frameworks avoid agents whose region differs from the masters'.
   const region = masters._facts?.region;
   const domain = flags?.domain ?? (region && { fault_domain: { region, zone: { name: ZONE } } });
+  const addsDomain = domain !== flags?.domain;
+  if (addsDomain && packages !== undefined && !isAtLeast(packages._build, DOMAIN_SINCE)) {
+    throw new ConfigurationError(path, {
+      what: `packages must have Mesos ${DOMAIN_SINCE} or later, because the agents get their zone as a fault domain if the masters have one`,
+      got: packages.mesosVersion,
+      fix: "upgrade the agents, or set `zoneAware: false`",
+    });
+  }
+  if ((props.zoneAware ?? scaling) === undefined && (addsDomain || attributes?.zone === undefined)) {
+    guardAgentZones(pool, masters);
+  }
   return { attributes: { zone: ZONE, ...attributes }, ...(domain && { flags: { ...flags, domain } }) };
 }
 
