@@ -24,7 +24,7 @@ function existingHosts(stack, id, network, size) {
   return new mesos.ExistingHosts(stack, id, {
     operatingSystem: mesos.OperatingSystem.UBUNTU_24_04,
     domainName: DOMAIN,
-    access: mesos.MachineAccess.ssh({ privateKeyPath: "~/.ssh/id_ed25519" }),
+    access: mesos.MachineAccess.ssh({ strictHostKeyChecking: false, privateKeyPath: "~/.ssh/id_ed25519" }),
     hosts: Array.from({ length: size }, (_, index) => ({
       hostname: `${id}-${index + 1}`,
       address: `${network}.${Math.floor(index / 250)}.${(index % 250) + 1}`,

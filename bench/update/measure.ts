@@ -28,7 +28,7 @@ export async function updatesByTurns(rounds: number): Promise<Updates> {
   try {
     const { privateKeyPath, terraform } = running;
     const publicKey = readFileSync(`${privateKeyPath}.pub`, "utf8").trim();
-    const access = MachineAccess.ssh({ privateKeyPath, hostKeys: await running.hostKeys() });
+    const access = MachineAccess.ssh({ strictHostKeyChecking: false, privateKeyPath, hostKeys: await running.hostKeys() });
     const plan = async () => {
       terraform.write(stack(minutes, { publicKey, access }));
       await terraform.run("plan", "-refresh=false", "-out=plan");

@@ -11,7 +11,7 @@ import { checkHosts, ExistingHostsProps, hostOptions } from "../nodes/existing-h
 import { accessManifest, asTemplates } from "../nodes/updates/operations-manifest";
 import { VoterPlace } from "../nodes/updates/voter-place";
 import { checkProperties } from "../properties/check-properties";
-import { warnAboutUnknownHostKeys } from "../remote/unknown-host-keys";
+import { requireHostKeys } from "../remote/unknown-host-keys";
 import { checkUnique } from "../settings/check-value";
 import { ZooKeeperEnsemble } from "../zookeeper/zookeeper-ensemble";
 import { OldHostRules, placementOf } from "./old-host-rules";
@@ -155,7 +155,7 @@ function oldGroup(move: Construct, props: ExistingHostsProps): OldGroup {
       });
     }
   }
-  warnAboutUnknownHostKeys(
+  requireHostKeys(
     move,
     access,
     hosts.map(({ hostname }) => hostname),

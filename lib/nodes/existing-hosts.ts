@@ -10,7 +10,7 @@ import { checkHostNames } from "../network/dns/host-names";
 import { DOMAIN_NAME } from "../network/names";
 import { checkProperties } from "../properties/check-properties";
 import { MachineAccess } from "../remote/machine-access";
-import { warnAboutUnknownHostKeys } from "../remote/unknown-host-keys";
+import { requireHostKeys } from "../remote/unknown-host-keys";
 import { checkUnique, checkValue } from "../settings/check-value";
 import { literal, text } from "../settings/value-types";
 import { terraformAddress } from "../terraform/dependencies";
@@ -169,7 +169,7 @@ export class ExistingHosts extends Construct implements INamedNodes {
     this.addresses = hosts.map(({ address }) => address);
     const networkContext = { domainName, cidrBlocks: this.addresses.map((address) => `${address}/32`) };
 
-    warnAboutUnknownHostKeys(this, access, this.hostnames);
+    requireHostKeys(this, access, this.hostnames);
     if (operatingSystem._hasUpstart) {
       warn(
         this,

@@ -6,7 +6,7 @@ import { IClusterNetwork } from "../network";
 import { checkHostNames, checkPrefix, hostnamePrefixOf } from "../network/dns/host-names";
 import { networkContextOf } from "../network/network-context";
 import { checkProperties } from "../properties/check-properties";
-import { warnAboutUnknownHostKeys } from "../remote/unknown-host-keys";
+import { requireHostKeys } from "../remote/unknown-host-keys";
 import { checkValue } from "../settings/check-value";
 import { integer, literal } from "../settings/value-types";
 import { createUntraced } from "../terraform/untraced";
@@ -147,7 +147,7 @@ export class NodeGroup extends Construct implements INamedNodes {
         machines.map((member) => member.addBootStep(access)),
       );
     if (rollout !== undefined) {
-      warnAboutUnknownHostKeys(this, rollout.access, this.hostnames);
+      requireHostKeys(this, rollout.access, this.hostnames);
       // Updates start after all instances exist, because voters need each other at their first start.
       const instances = aws.machines.map(({ resource }) => resource);
       machines.forEach((member) => member.roll(rollout, instances));

@@ -12,7 +12,7 @@ import { takeAddresses } from "../network/placement";
 import { registerHostnames } from "../network/unique-names";
 import { checkProperties } from "../properties/check-properties";
 import { MachineAccess } from "../remote/machine-access";
-import { warnAboutUnknownHostKeys } from "../remote/unknown-host-keys";
+import { requireHostKeys } from "../remote/unknown-host-keys";
 import { checkValue } from "../settings/check-value";
 import { integer, literal } from "../settings/value-types";
 import { eachItem, expression } from "../terraform/template";
@@ -176,7 +176,7 @@ export class NodePool extends Construct implements INodes {
 
   /** Updates the machines in batches. The stack contains their configuration only once. Its digest triggers the step of each machine. */
   private roll(access: MachineAccess, aws: AwsMachines, interfaces: NetworkInterface, batchSize: number): Rollout {
-    warnAboutUnknownHostKeys(this, access);
+    requireHostKeys(this, access);
     checkValue(this.node.path, { batchSize }, BATCH_SIZE);
     const { prefix, size } = this;
     warnAboutParallelism(this, Math.min(batchSize, size));

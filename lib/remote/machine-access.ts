@@ -97,7 +97,7 @@ export interface SshAccessOptions extends MachineAccessOptions {
    *
    * For an imported service, list all of its machines. If you list only the first one, steps never use the others.
    *
-   * @default - keys signed by `hostCertificateAuthority`; without either, keys are not verified, and synthesis warns about man-in-the-middle attacks
+   * @default - keys signed by `hostCertificateAuthority`; without either, `strictHostKeyChecking` must be false
    */
   readonly hostKeys?: Record<string, string>;
 
@@ -108,6 +108,17 @@ export interface SshAccessOptions extends MachineAccessOptions {
    * @default - no authority
    */
   readonly hostCertificateAuthority?: string;
+
+  /**
+   * Whether synthesis fails for a machine whose key neither `hostKeys` nor `hostCertificateAuthority` can verify. With false, Terraform accepts
+   * any key of such a machine, which allows man-in-the-middle attacks. It still verifies the keys that you have set.
+   *
+   * New machines in AWS create their keys at the first boot. They need false, unless their image has keys that your authority has signed.
+   * Systems Manager needs no keys.
+   *
+   * @default true
+   */
+  readonly strictHostKeyChecking?: boolean;
 
   /**
    * Bastion host in front of the machines.
@@ -133,7 +144,7 @@ export interface SshAccessOptions extends MachineAccessOptions {
  */
 export class MachineAccess {
   /**
-   * SSH, through Terraform's own connection.
+   * SSH, through Terraform's own connection. Set `hostKeys`, `hostCertificateAuthority`, or `strictHostKeyChecking: false`.
    *
    * The user's home directory needs a directory `.ssh` that only this user can enter. It contains the scripts while they run, so that tasks on the
    * machine cannot change them. If it is missing or the disk is full, Terraform fails with `Failed to upload script`.

@@ -1,35 +1,28 @@
 import { Construct } from "constructs";
-import { AppMessages } from "../core/app-messages";
-import { warn } from "../core/warnings";
+import { ConfigurationError } from "../core/errors";
 import { MachineAccess } from "./machine-access";
 
 /**
- * Warns if SSH does not verify the host keys of machines. Without any known key, this warns once for each access object. Otherwise, it lists the
- * machines without a key.
+ * Refuses SSH to machines whose host keys it cannot verify, unless the user has turned that check off.
  *
  * @param hostnames names of the machines; `undefined` for a pool, because `hostKeys` has only named machines
  */
-export function warnAboutUnknownHostKeys(scope: Construct, access: MachineAccess, hostnames?: readonly string[]): void {
-  if (access._ssh === undefined || access._ssh.hostCertificateAuthority !== undefined) {
+export function requireHostKeys(scope: Construct, access: MachineAccess | undefined, hostnames?: readonly string[]): void {
+  const ssh = access?._ssh;
+  if (ssh === undefined || ssh.hostCertificateAuthority !== undefined || ssh.strictHostKeyChecking === false) {
     return;
   }
-  const { hostKeys = {} } = access._ssh;
-  const unverified = (machines: string, fix: string) =>
-    warn(
-      scope,
-      "unverified-host-keys",
-      `SSH does not verify the host keys of ${machines}, which allows man-in-the-middle attacks; ${fix}`,
-    );
-  if (Object.keys(hostKeys).length === 0) {
-    if (AppMessages.of(scope).claimWarning(access, "unverified-host-keys")) {
-      unverified("any machine", "set `hostKeys` or `hostCertificateAuthority` in MachineAccess.ssh()");
-    }
-    return;
+
+  const refuse = (machines: string, fix: string) =>
+    new ConfigurationError(scope.node.path, {
+      what: `access must verify the host keys of ${machines}, or SSH allows man-in-the-middle attacks`,
+      fix: `${fix} in MachineAccess.ssh(), or accept any key with \`strictHostKeyChecking: false\``,
+    });
+  if (hostnames === undefined) {
+    throw refuse("a pool", "set `hostCertificateAuthority`");
   }
-  const unknown = hostnames?.filter((hostname) => !(hostname in hostKeys));
-  if (unknown === undefined) {
-    unverified("pools", "set `hostCertificateAuthority`");
-  } else if (unknown.length > 0) {
-    unverified(unknown.join(", "), "add their keys to `hostKeys`");
+  const unknown = hostnames.filter((hostname) => !Object.hasOwn(ssh.hostKeys ?? {}, hostname));
+  if (unknown.length > 0) {
+    throw refuse(unknown.join(", "), "list them in `hostKeys` or set `hostCertificateAuthority`");
   }
 }

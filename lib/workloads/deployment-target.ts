@@ -10,7 +10,7 @@ import { IMesosMasters } from "../mesos/cluster";
 import { INodes } from "../nodes/nodes";
 import { MachineAccess } from "../remote/machine-access";
 import { Candidates } from "../remote/management-host";
-import { warnAboutUnknownHostKeys } from "../remote/unknown-host-keys";
+import { requireHostKeys } from "../remote/unknown-host-keys";
 import { referencesInJson, renderTemplate } from "../terraform/template";
 import { DeploymentMachine } from "./deployment-stacks";
 import { AllowedSecrets } from "./secrets/allowed-secrets";
@@ -142,7 +142,7 @@ export function importTarget<Options extends object>(
   if (deploymentTarget !== undefined) {
     FrameworkSecrets.of(service).allow(target.allowedSecrets);
   }
-  warnAboutUnknownHostKeys(service, access, [hostname]);
+  requireHostKeys(service, access, [hostname]);
 
   const operatingSystem: OperatingSystem =
     Object.values(OperatingSystem).find((each) => String(each) === target.operatingSystem) ?? OperatingSystem.UBUNTU_24_04;

@@ -14,7 +14,7 @@ const VOLUMES = [
 ];
 
 /** `inputOf()` reads the scripts of SSH. */
-const machineDefaults = { access: mesos.MachineAccess.ssh() };
+const machineDefaults = { access: mesos.MachineAccess.ssh({ strictHostKeyChecking: false }) };
 
 describe("addApplication()", () => {
   const { stack, cluster } = newCluster({ machineDefaults, traefik: { tcpPorts: [5432] } });
@@ -181,7 +181,10 @@ describe("an application from outside", () => {
     const [deploymentTarget] = appliedOutputs(locals, { all }).all;
 
     const stack = newStack();
-    const imported = importMarathon(stack, { access: mesos.MachineAccess.ssh(), deploymentTarget });
+    const imported = importMarathon(stack, {
+      access: mesos.MachineAccess.ssh({ strictHostKeyChecking: false }),
+      deploymentTarget,
+    });
     new mesos.MarathonApplication(stack, "App", { marathon: imported, id: "/web", ...SERVER, instances: 2 });
     expect(inputOf(stack, "App")).toMatchObject({ rollback: true, definition: { constraints: [["zone", "MAX_PER", "1"]] } });
   });

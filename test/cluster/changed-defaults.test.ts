@@ -32,7 +32,7 @@ test.each([
 
 test("the printed properties give the definitions of 0.4.0", () => {
   const stack = newStack();
-  new mesos.MachineDefaults(stack, "Defaults", { access: mesos.MachineAccess.ssh() });
+  new mesos.MachineDefaults(stack, "Defaults", { access: mesos.MachineAccess.ssh({ strictHostKeyChecking: false }) });
   PROGRAMS.cluster(mesos, stack, printedProperties(refusal(program("cluster"))));
   const { definition: mailer } = inputOf(stack, "Cluster/Mailer");
   expect(mailer).toMatchObject({ instances: 1, healthChecks: [{ intervalSeconds: 60 }] });

@@ -131,7 +131,7 @@ test("each part takes its own options, and keeps the other defaults", () => {
 describe("in a company's stack", () => {
   test("the company's defaults win, and backups still include the agents", () => {
     const stack = newStack();
-    const access = mesos.MachineAccess.ssh();
+    const access = mesos.MachineAccess.ssh({ strictHostKeyChecking: false });
     const retention = mesos.Duration.days(30);
     new mesos.MachineDefaults(stack, "Company", { access, backup: { retention }, tags: { owner: "it" } });
     const { cluster } = newCluster({ trial: true, machineDefaults: { tags: { stage: "prod" } } }, stack);

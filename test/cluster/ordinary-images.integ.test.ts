@@ -44,7 +44,10 @@ describeUnless(process.getuid?.() === 0 ? [] : ["root"], "an image that knows no
   });
 
   async function release(name: string, options: ClusterApplicationOptions) {
-    const { stack, cluster } = newCluster({ trial: true, machineDefaults: { access: MachineAccess.ssh() } });
+    const { stack, cluster } = newCluster({
+      trial: true,
+      machineDefaults: { access: MachineAccess.ssh({ strictHostKeyChecking: false }) },
+    });
     cluster.addApplication(name, { timeout: Duration.seconds(24), ...options });
 
     const input = { ...inputOf(stack, `Cluster/${name}`), endpoints: [url], certificate: undefined, credentials: undefined };

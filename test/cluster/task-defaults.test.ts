@@ -91,7 +91,7 @@ test("an application with healthChecks that fits only once still synthesizes, wi
 });
 
 describe("a release", () => {
-  const { stack, cluster } = newCluster({ machineDefaults: { access: MachineAccess.ssh() } });
+  const { stack, cluster } = newCluster({ machineDefaults: { access: MachineAccess.ssh({ strictHostKeyChecking: false }) } });
   const slow = { ...SHOP, healthChecks: [{ path: "/up", gracePeriod: Duration.minutes(10) }] };
   cluster.addApplication("Short", { ...SHOP, healthCheckPath: "/up" });
   cluster.addApplication("Long", {

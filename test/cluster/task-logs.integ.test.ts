@@ -90,7 +90,11 @@ test("warns about each task and pool that it cannot serve, but not about a chose
 test("works without a MesosCluster, and refuses a pool with an old system", () => {
   const stack = newStack();
   const zooKeeper = new ZooKeeperEnsemble(stack, "ZooKeeper", { network: newNetwork(stack) });
-  const masters = new MesosMasters(stack, "Masters", { zooKeeper, access: MachineAccess.ssh(), taskLogs: {} });
+  const masters = new MesosMasters(stack, "Masters", {
+    zooKeeper,
+    access: MachineAccess.ssh({ strictHostKeyChecking: false }),
+    taskLogs: {},
+  });
   const agents = { masters, size: 1, docker: DockerEngine.distribution() };
   new MesosAgentPool(stack, "Agents", agents);
   const marathon = new MarathonService(stack, "Marathon", { masters });

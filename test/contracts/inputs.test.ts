@@ -15,7 +15,7 @@ function stackWithAllSteps() {
       operatingSystem: mesos.OperatingSystem.UBUNTU_24_04,
       domainName: "example.internal",
       hosts: [1, 2, 3].map((number) => ({ hostname: `${name}-${number}`, address: `10.10.${network}.${number}` })),
-      access: mesos.MachineAccess.ssh(),
+      access: mesos.MachineAccess.ssh({ strictHostKeyChecking: false }),
     });
   const nodes = hosts("node", 0);
   const zooKeeper = new mesos.ZooKeeperEnsemble(stack, "ZooKeeper", { nodes });

@@ -17,7 +17,7 @@ const READERS = {
     new mesos.ZooKeeperEnsemble(fixtures.stack, "Subject", {
       network: fixtures.of("IClusterNetwork"),
       size: 1,
-      access: mesos.MachineAccess.ssh(),
+      access: mesos.MachineAccess.ssh({ strictHostKeyChecking: false }),
       configFile,
     }),
   masterFlags: (fixtures, file) => masters(fixtures, { flagFiles: [file] }),

@@ -69,7 +69,7 @@ describe("on existing hosts", () => {
   function onHost(props: object) {
     const stack = newStack();
     const hosts = [{ hostname: "host-1", address: "10.0.0.1" }];
-    const access = MachineAccess.ssh({ user: "ops" });
+    const access = MachineAccess.ssh({ strictHostKeyChecking: false, user: "ops" });
     const nodes = new ExistingHosts(stack, "Hosts", {
       hosts,
       access,

@@ -72,7 +72,7 @@ describe("the warning about missing protections", () => {
   test("names the single settings for existing hosts, which cannot have `security`", () => {
     const stack = newStack();
     const nodes = new mesos.ExistingHosts(stack, "Hosts", {
-      access: mesos.MachineAccess.ssh(),
+      access: mesos.MachineAccess.ssh({ strictHostKeyChecking: false }),
       operatingSystem: mesos.OperatingSystem.DEBIAN_12,
       domainName: "example.internal",
       hosts: [{ hostname: "host", address: "10.30.0.9" }],

@@ -20,7 +20,7 @@ test.each([
   const masters = new MesosMasters(stack, "Masters", {
     zooKeeper,
     size: 1,
-    access: MachineAccess.ssh(),
+    access: MachineAccess.ssh({ strictHostKeyChecking: false }),
     security: ClusterSecurity.open(),
   });
   new MarathonService(stack, "Marathon", { masters, packages: archive(), nativeJavaLibrary: LIBRARY, allowedSecrets });

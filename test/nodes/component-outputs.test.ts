@@ -76,7 +76,7 @@ test("existing hosts have no commands of Systems Manager", () => {
     hosts: [{ hostname: "mesos-1", address: "192.0.2.1" }],
     domainName: "example.internal",
     operatingSystem: OperatingSystem.DEBIAN_12,
-    access: MachineAccess.ssh({ user: "admin" }),
+    access: MachineAccess.ssh({ strictHostKeyChecking: false, user: "admin" }),
   });
   const zooKeeper = new ZooKeeperEnsemble(stack, "ZooKeeper", { nodes });
   new MesosMasters(stack, "Masters", { nodes, zooKeeper });

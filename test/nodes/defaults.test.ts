@@ -140,7 +140,7 @@ test("the default boundary does not conflict with a build's own instance profile
 });
 
 test("existing hosts inherit access, proxy, and authorities, and keep their operating system", () => {
-  const access = MachineAccess.ssh();
+  const access = MachineAccess.ssh({ strictHostKeyChecking: false });
   const stack = stackWith({ ...COMPANY, access, operatingSystem: OperatingSystem.UBUNTU_24_04 });
   const { _machines } = new ExistingHosts(stack, "Hosts", {
     operatingSystem: OperatingSystem.DEBIAN_12,

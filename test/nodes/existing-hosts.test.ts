@@ -51,7 +51,12 @@ describe("existing hosts", () => {
 
   test("are connected to at their addresses, with their own host keys", () => {
     const stack = emptyStack();
-    const access = MachineAccess.ssh({ user: "ops", port: 2222, hostKeys: { "host-2": "ssh-ed25519 AAAA2" } });
+    const access = MachineAccess.ssh({
+      strictHostKeyChecking: false,
+      user: "ops",
+      port: 2222,
+      hostKeys: { "host-2": "ssh-ed25519 AAAA2" },
+    });
     newHosts(stack, [1, 2], { access });
     const connection = (host: string, step: string) => {
       const { provisioner } = Synthesized.of(stack).resource("null_resource", `Hosts/${host}/${step}/Resource`);
@@ -199,7 +204,7 @@ describe("existing hosts", () => {
 });
 
 describe("existing hosts are an error", () => {
-  const access = MachineAccess.ssh();
+  const access = MachineAccess.ssh({ strictHostKeyChecking: false });
   const one = [{ hostname: "a", address: "10.10.0.1" }];
   const make = (props: object) => () => newHosts(emptyStack(), [], { hosts: one, ...props });
 
@@ -273,7 +278,10 @@ describe("existing hosts are an error", () => {
 
   test("unless the same address and name are behind a different bastion and in a different domain", () => {
     const stack = emptyStack();
-    const behind = (host: string) => ({ access: MachineAccess.ssh({ bastion: { host } }), domainName: `${host}.internal` });
+    const behind = (host: string) => ({
+      access: MachineAccess.ssh({ strictHostKeyChecking: false, bastion: { host } }),
+      domainName: `${host}.internal`,
+    });
     newHosts(stack, [1], behind("west"), "West");
     expect(() => newHosts(stack, [1], behind("east"), "East")).not.toThrow();
   });

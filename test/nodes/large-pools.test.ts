@@ -61,7 +61,7 @@ function referencesBetweenLoops(stack: TerraformStack): string[] {
 describe("a large pool", () => {
   test.each([
     ["Systems Manager", access],
-    ["SSH", MachineAccess.ssh({ privateKeyPath: "~/.ssh/key" })],
+    ["SSH", MachineAccess.ssh({ strictHostKeyChecking: false, privateKeyPath: "~/.ssh/key" })],
     ["no access", undefined],
   ])("with %s has no reference between two blocks with for_each", (_, each) => {
     const { stack, pool } = cluster({ access: each, keyName: "operator" });

@@ -98,7 +98,7 @@ test("rejects S3 on existing hosts", () => {
     operatingSystem: OperatingSystem.DEBIAN_12,
     domainName: "example.internal",
     hosts: [{ hostname: "a", address: "10.0.0.1" }],
-    access: MachineAccess.ssh({ user: "admin" }),
+    access: MachineAccess.ssh({ strictHostKeyChecking: false, user: "admin" }),
   });
   expect(() => install(hosts)).toThrow("[test/Hosts/a] the url for /opt/a must be http or https on existing hosts");
 });

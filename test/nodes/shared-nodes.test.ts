@@ -74,7 +74,11 @@ const LAYOUTS: fc.Arbitrary<Layout> = fc
 function make(layout: Layout): TerraformStack {
   const stack = newStack();
   const network = newNetwork(stack, { availabilityZones: ["eu-west-1a"] });
-  const way = { ssh: MachineAccess.ssh(), "systems manager": MachineAccess.systemsManager(), none: undefined };
+  const way = {
+    ssh: MachineAccess.ssh({ strictHostKeyChecking: false }),
+    "systems manager": MachineAccess.systemsManager(),
+    none: undefined,
+  };
   const machines = (name: NodesName | "own") => ({ network, image, size: 1, access: way[layout.access[name]] });
   const makers: Record<NodesName, () => INodes> = {
     one: () => new NodeGroup(stack, "One", machines("one")),

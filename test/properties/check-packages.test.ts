@@ -9,7 +9,7 @@ const HOSTS = {
   operatingSystem: OperatingSystem.UBUNTU_24_04,
   domainName: "example.internal",
   hosts: [{ hostname: "metal-1", address: "10.10.0.1" }],
-  access: MachineAccess.ssh(),
+  access: MachineAccess.ssh({ strictHostKeyChecking: false }),
 };
 const VPC = {
   vpcId: "vpc-1",

@@ -101,7 +101,9 @@ test("applies a setting after its cleanup resource, and plans show its values", 
 
 test("stores no SSH option that a destroy provisioner can evaluate, because older states lack it", () => {
   const options = { user: "ops", privateKeyPath: "${path.module}/id_rsa.key", hostCertificateAuthority: Fn.file("ssh_ca.pub") };
-  const synthesized = Synthesized.of(stack({ weight: "1" }, { accessIn: () => MachineAccess.ssh(options) }));
+  const synthesized = Synthesized.of(
+    stack({ weight: "1" }, { accessIn: () => MachineAccess.ssh({ strictHostKeyChecking: false, ...options }) }),
+  );
   const [{ input }] = Object.values(synthesized.resources("terraform_data"));
   expect(Object.keys(input as object).sort()).toEqual(["host", "input", "instance", "region"]);
 });
@@ -161,7 +163,10 @@ describe("Terraform", () => {
   test("a reset over SSH refers only to stored values", () => {
     const bastion = { host: "bastion.example.com" };
     for (const instance of ["i-1", "i-1 i-2"]) {
-      write({ weight: "1" }, { instance, accessIn: () => MachineAccess.ssh({ privateKeyPath: "~/.ssh/key", bastion }) });
+      write(
+        { weight: "1" },
+        { instance, accessIn: () => MachineAccess.ssh({ strictHostKeyChecking: false, privateKeyPath: "~/.ssh/key", bastion }) },
+      );
       expect(terraform("validate", "-no-color")).toContain("The configuration is valid");
     }
   });
@@ -285,7 +290,7 @@ describe("Terraform", () => {
   });
 
   test("keeps a removal over SSH that cannot connect, although the choice of a machine may fail", () => {
-    write({ weight: "1" }, { instance: "i-1 i-2", accessIn: () => MachineAccess.ssh() });
+    write({ weight: "1" }, { instance: "i-1 i-2", accessIn: () => MachineAccess.ssh({ strictHostKeyChecking: false }) });
     const { resource } = JSON.parse(readFileSync(join(folder, "cdk.tf.json"), "utf8"));
     const [{ provisioner }] = Object.values<{ provisioner: Array<Record<string, object>> }>(resource.terraform_data);
     expect(provisioner[0]["local-exec"]).toMatchObject({ when: "destroy", on_failure: "continue" });

@@ -167,7 +167,7 @@ test("a share with 40 task roles and 400 hosts fits into its document, because T
 });
 
 test("a team requires Systems Manager", () => {
-  const { cluster } = newCluster({ machineDefaults: { access: MachineAccess.ssh() } });
+  const { cluster } = newCluster({ machineDefaults: { access: MachineAccess.ssh({ strictHostKeyChecking: false }) } });
   expect(() => cluster.addTeam("Shop")).toThrow("must run on a NodeGroup that Systems Manager reaches");
 });
 

@@ -105,7 +105,7 @@ test("undefined means the default, also in nested options", () => {
     new mesos.MesosAgentPool(fixtures.stack, "Agents", {
       masters: fixtures.of("IMesosMasters"),
       size: 1,
-      access: mesos.MachineAccess.ssh(unset("user", "timeout", "healthTimeout")),
+      access: mesos.MachineAccess.ssh({ strictHostKeyChecking: false, ...unset("user", "timeout", "healthTimeout") }),
       flags: unset("containerizers", "isolation", "gcDelay"),
       attributes: { ...unset("rack") },
       workDirVolume: unset("size", "volumeType"),

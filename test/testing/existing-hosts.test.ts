@@ -8,7 +8,7 @@ function snapshotWith(architecture?: HostArchitecture): string {
     architecture,
     domainName: "mesos.example.internal",
     hosts: [{ hostname: "host-1", address: "10.30.0.9" }],
-    access: MachineAccess.ssh(),
+    access: MachineAccess.ssh({ strictHostKeyChecking: false }),
   });
   return SynthesizedCluster.fromStack(stack).text;
 }

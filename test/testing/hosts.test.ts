@@ -15,7 +15,7 @@ import { emptyStack, newHosts } from "../support/stacks/hosts";
 
 test("reads existing hosts, with their connection as resources", () => {
   const stack = emptyStack();
-  const access = MachineAccess.ssh({ user: "ops", bastion: { host: "bastion.example.internal" } });
+  const access = MachineAccess.ssh({ strictHostKeyChecking: false, user: "ops", bastion: { host: "bastion.example.internal" } });
   const nodes = newHosts(stack, [1, 2, 3], { access });
   const zooKeeper = new ZooKeeperEnsemble(stack, "ZooKeeper", { nodes });
   new MesosMasters(stack, "Masters", { nodes, zooKeeper, cluster: "plain" });
@@ -62,7 +62,7 @@ test("shows readable references for addresses that are known after apply", () =>
 
 test("reads a machine in AWS once, and distinguishes it from a host with the same name", () => {
   const stack = newStack();
-  const access = MachineAccess.ssh();
+  const access = MachineAccess.ssh({ strictHostKeyChecking: false });
   new NodeGroup(stack, "Made", { network: newNetwork(stack), size: 1, hostnamePrefix: "host", access });
   newHosts(stack, [1]);
   const { machines } = SynthesizedCluster.fromStack(stack);

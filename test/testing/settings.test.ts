@@ -36,7 +36,7 @@ const VALUES = {
 function everything(changed: Partial<typeof VALUES> = {}) {
   const values = { ...VALUES, ...changed };
   const { stack, marathon, masters, pool } = marathonWithAccess();
-  pool("Agents", { access: MachineAccess.ssh() });
+  pool("Agents", { access: MachineAccess.ssh({ strictHostKeyChecking: false }) });
   const agent = "agents-0001.mesos.example.internal";
   new MarathonApplication(stack, "Web", {
     marathon,

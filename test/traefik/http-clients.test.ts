@@ -30,7 +30,11 @@ const IN_FRONT = { cmd: "serve", constraints: [MarathonConstraint.like("pool", "
 
 function cluster() {
   const stack = newStack();
-  const nodes = new NodeGroup(stack, "Master", { network: newNetwork(stack), size: 1, access: MachineAccess.ssh() });
+  const nodes = new NodeGroup(stack, "Master", {
+    network: newNetwork(stack),
+    size: 1,
+    access: MachineAccess.ssh({ strictHostKeyChecking: false }),
+  });
   const masters = new MesosMasters(stack, "Masters", { nodes, zooKeeper: new ZooKeeperEnsemble(stack, "ZooKeeper", { nodes }) });
   const marathon = new MarathonService(stack, "Marathon", {
     masters,

@@ -29,7 +29,12 @@ export function published(
 ) {
   const stack = newStack();
   const network = newNetwork(stack, { availabilityZones: ["eu-west-1a", "eu-west-1b"], ...networkProps });
-  const nodes = new NodeGroup(stack, "Nodes", { network, size: 1, hostnamePrefix: "master", access: MachineAccess.ssh() });
+  const nodes = new NodeGroup(stack, "Nodes", {
+    network,
+    size: 1,
+    hostnamePrefix: "master",
+    access: MachineAccess.ssh({ strictHostKeyChecking: false }),
+  });
   const masters = new MesosMasters(stack, "Masters", { nodes, zooKeeper: new ZooKeeperEnsemble(stack, "ZooKeeper", { nodes }) });
   new MesosAgentPool(stack, "Agents", { masters, docker: DockerEngine.distribution() });
   const marathon = new MarathonService(stack, "Marathon", { masters, packages: archive(), nativeJavaLibrary: LIBRARY });

@@ -17,7 +17,7 @@ import { archive as metronomeArchive } from "../metronome/metronomes";
 import { newNetwork, newStack, Synthesized, warnings } from "../support/cluster";
 import { steps } from "../support/steps/steps";
 
-const access = MachineAccess.ssh();
+const access = MachineAccess.ssh({ strictHostKeyChecking: false });
 const allowedSecrets = { parameterPaths: ["/apps"] };
 const CLOSED = { security: ClusterSecurity.closed({ parameters: "/mesos" }) };
 

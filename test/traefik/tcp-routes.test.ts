@@ -26,7 +26,11 @@ const ROUTED = { ...VOLUME, routes: [{ tcpPort: 5432 }] };
 /** A cluster whose other parts a test adds in its own order. */
 function cluster() {
   const stack = newStack();
-  const nodes = new NodeGroup(stack, "Nodes", { network: newNetwork(stack), size: 1, access: MachineAccess.ssh() });
+  const nodes = new NodeGroup(stack, "Nodes", {
+    network: newNetwork(stack),
+    size: 1,
+    access: MachineAccess.ssh({ strictHostKeyChecking: false }),
+  });
   const masters = new MesosMasters(stack, "Masters", { nodes, zooKeeper: new ZooKeeperEnsemble(stack, "ZooKeeper", { nodes }) });
   const marathon = new MarathonService(stack, "Marathon", {
     ...{ masters, packages: archive(), nativeJavaLibrary: LIBRARY, options: { mesosRole: "marathon" } },

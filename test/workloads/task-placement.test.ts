@@ -91,7 +91,7 @@ test("keeps the applications of an imported Marathon from dedicated pools", () =
     masters,
     hosts: ["10.9.0.7"],
     cidrBlocks: ["10.9.0.7/32"],
-    access: MachineAccess.ssh(),
+    access: MachineAccess.ssh({ strictHostKeyChecking: false }),
     deploymentTarget: JSON.stringify({ ...target, client: { endpoints: ["http://10.9.0.7:8080"] }, hasDedicatedPools: true }),
   });
   addApplication("Shop", { marathon });

@@ -48,14 +48,14 @@ describe("an ensemble", () => {
   });
 
   test("opens the client port to its members if access is set", () => {
-    const { stack } = ensemble({ access: MachineAccess.ssh(), clientPort: 2182 });
+    const { stack } = ensemble({ access: MachineAccess.ssh({ strictHostKeyChecking: false }), clientPort: 2182 });
     const ingress = Object.values(Synthesized.of(stack).resources("aws_vpc_security_group_ingress_rule"));
     expect(ingress.map((rule) => rule.from_port).sort()).toEqual([2182, 2888, 3888]);
     expect(ingress.every((rule) => rule.referenced_security_group_id === rule.security_group_id)).toBe(true);
   });
 
   test("requires the srvr command if access is set", () => {
-    const access = MachineAccess.ssh();
+    const access = MachineAccess.ssh({ strictHostKeyChecking: false });
     expect(() => ensemble({ access, fourLetterWordWhitelist: ["mntr", "ruok"] })).toThrow(
       "[test/ZooKeeper] fourLetterWordWhitelist must contain srvr if the machines have `access`, because rolling updates check the " +
         'quorum, got "mntr", "ruok"; add srvr',

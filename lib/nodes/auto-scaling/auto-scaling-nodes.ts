@@ -19,6 +19,7 @@ import { takeAddresses } from "../../network/placement";
 import { registerHostname } from "../../network/unique-names";
 import { awsCredentials } from "../../remote/aws-credentials";
 import { conflicts } from "../../settings/check-value";
+import { requireHostKeys } from "../../remote/unknown-host-keys";
 import { AwsMachines } from "../aws/aws-machines";
 import { regionOf } from "../aws/location";
 import { machineSpec, MachineSpec, oldCloudInit } from "../aws/machine-spec";
@@ -77,6 +78,7 @@ export class AutoScalingNodes extends Construct implements INodes {
     const { path } = this.node;
     const { network, hostnamePrefix: prefix, scaling, capacity, drainSeconds, ...options } = withBuiltInDefaults(this, own);
     const spec = scalingSpec(path, options, capacity);
+    requireHostKeys(this, options.access);
     this.operatingSystem = spec.operatingSystem;
     checkLater(this, () => ({ warnings: [keyPolicyWarning(options), neverWakesWarning(scaling)] }));
 

@@ -64,7 +64,7 @@ export function accessManifest(nodes: Construct, access: MachineAccess, instance
   if (ssh === undefined) {
     return { credentials: awsCredentials(nodes, access, instance), healthSeconds };
   }
-  const { timeout: _timeout, healthTimeout: _healthTimeout, ...options } = ssh;
+  const { timeout: _timeout, healthTimeout: _healthTimeout, strictHostKeyChecking: _isStrict, ...options } = ssh;
   return { ssh: options, healthSeconds };
 }
 

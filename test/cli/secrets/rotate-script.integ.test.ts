@@ -85,14 +85,14 @@ test.each(PYTHONS)("with %s, rotate restarts the agent of a machine that no upda
 });
 
 test("restart only restarts the service, and leaves no restart pending", async () => {
-  boot(PYTHONS[0], MachineAccess.ssh());
+  boot(PYTHONS[0], MachineAccess.ssh({ strictHostKeyChecking: false }));
   expect(await cluster.run("restart", "mesos-agent", "--yes")).toMatchObject({ status: 0 });
   expect(read("/run/calls").match(/^(restart|stop|wait) \S+/gm)).toEqual(["restart mesos-agent.service", "wait mesos-agent"]);
   expect(readdirSync(`${root}/var/lib/mesos-constructs/restart`)).toEqual([]);
 });
 
 test("restart does not start a service that the last update has masked", async () => {
-  boot(PYTHONS[0], MachineAccess.ssh());
+  boot(PYTHONS[0], MachineAccess.ssh({ strictHostKeyChecking: false }));
   put("/bin/systemctl", `#!/bin/sh\necho "$*" >> ${root}/run/calls; [ "$1" != is-enabled ] || echo masked\n`);
   const { status, stderr } = await cluster.run("restart", "mesos-agent", "--yes");
   expect({ status, stderr }).toEqual({

@@ -199,7 +199,7 @@ export class RunningCluster<Settings> {
 
   private async withAccess(settings: Settings, ssh: SshAccessOptions = {}): Promise<TerraformStack> {
     const { privateKeyPath } = this;
-    const access = MachineAccess.ssh({ privateKeyPath, hostKeys: await this.hostKeys(), ...ssh });
+    const access = MachineAccess.ssh({ strictHostKeyChecking: false, privateKeyPath, hostKeys: await this.hostKeys(), ...ssh });
     const publicKey = readFileSync(`${privateKeyPath}.pub`, "utf8").trim();
     return this.stack(settings, { publicKey, access });
   }

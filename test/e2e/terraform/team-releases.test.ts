@@ -133,7 +133,7 @@ describeWithAws("a team's stack, with its document and simulated frameworks", (a
     expect(output).toContain('"http://shop-web.prod.apps.internal"');
     expect(JSON.stringify(metronome.jobs.get("shop.report"))).toContain("curl http://shop-api.prod.apps.internal/v1");
 
-    const { stack, cluster } = newCluster({ machineDefaults: { access: MachineAccess.ssh() } });
+    const { stack, cluster } = newCluster({ machineDefaults: { access: MachineAccess.ssh({ strictHostKeyChecking: false }) } });
     cluster.addAgentPool("Dedicated", { dedicated: true });
     addWorkloads(cluster);
     for (const name of ["Api", "Web", "Worker"]) {

@@ -57,6 +57,7 @@ export class Deployment {
     // Terraform connects to the private address, which only the machine itself can reach. So it is its own bastion.
     const hostKey = await this.machine.run("cut -d ' ' -f 1,2 /etc/ssh/ssh_host_*_key.pub");
     const access = MachineAccess.ssh({
+      strictHostKeyChecking: false,
       user: "root",
       privateKeyPath: key.privateKeyPath,
       hostKeys: { [HOSTNAME]: hostKey },

@@ -18,7 +18,9 @@ export const WITH_VOLUMES = {
 
 /** A cluster with a Marathon service that applications can be deployed to. */
 export function marathonWithAccess(version = "1.11.24", props: object = {}) {
-  return withMarathon({ packages: archive(version), ...props }, undefined, { access: MachineAccess.ssh() });
+  return withMarathon({ packages: archive(version), ...props }, undefined, {
+    access: MachineAccess.ssh({ strictHostKeyChecking: false }),
+  });
 }
 
 /** An application of this Marathon service. */

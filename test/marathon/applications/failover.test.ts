@@ -36,10 +36,12 @@ test("an import chooses between the machines of its deploymentTarget", () => {
   const facts = { framework: "Marathon", client: { endpoints: ["http://m-1:8080"] }, version: "1.11.24", options: {} };
   const deploymentTarget = JSON.stringify({ ...facts, ...machine(1), region: "eu-west-1", others: [machine(2), machine(3)] });
   expect(imported({ access: MachineAccess.systemsManager(), deploymentTarget })).toContain("eni-1 eni-2 eni-3");
-  expect(imported({ access: MachineAccess.ssh(), deploymentTarget })).toContain("10.0.0.1 10.0.0.2 10.0.0.3");
+  expect(imported({ access: MachineAccess.ssh({ strictHostKeyChecking: false }), deploymentTarget })).toContain(
+    "10.0.0.1 10.0.0.2 10.0.0.3",
+  );
 });
 
 test("an import skips hosts without a host key if the first has one", () => {
-  const access = MachineAccess.ssh({ hostKeys: { a: KEY, c: KEY } });
+  const access = MachineAccess.ssh({ strictHostKeyChecking: false, hostKeys: { a: KEY, c: KEY } });
   expect(imported({ access, version: "1.11.24", hosts: ["a", "b", "c"] })).toContain('"HOSTS":"a c"');
 });

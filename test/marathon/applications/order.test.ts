@@ -26,7 +26,7 @@ function addresses(stack: TerraformStack, pattern: RegExp): string[] {
 describe("with pools that are created after the application", () => {
   const { stack, masters, marathon, pool } = application();
   new MesosRoleWeight(stack, "Weight", { masters, role: "web", weight: 2 });
-  const updated = pool("Updated", { size: 2, access: MachineAccess.ssh() });
+  const updated = pool("Updated", { size: 2, access: MachineAccess.ssh({ strictHostKeyChecking: false }) });
   pool("Plain");
   new MarathonApplication(stack, "Other", { marathon, id: "/other", cmd: "run", dependsOn: [updated.ready, marathon.ready] });
   const before = dependenciesOf(stack);

@@ -17,7 +17,7 @@ test("status allows a deployment as much time as its release does", () => {
     { healthChecks: [{ path: "/", gracePeriod: Duration.minutes(10) }], taskKillGracePeriod: Duration.seconds(45) },
     { healthChecks: [{ path: "/", delay: Duration.minutes(7), interval: Duration.seconds(30) }] },
   ];
-  const { stack, cluster } = newCluster({ machineDefaults: { access: MachineAccess.ssh() } });
+  const { stack, cluster } = newCluster({ machineDefaults: { access: MachineAccess.ssh({ strictHostKeyChecking: false }) } });
   variants.forEach((options, index) => cluster.addApplication(`Shop${index}`, { image: "shop:1", port: 80, ...options }));
   const inputs = variants.map((_, index) => inputOf(stack, `Cluster/Shop${index}`));
 

@@ -194,7 +194,13 @@ describe("through an imported service", () => {
     const deploymentTarget = Tokenization.reverse(lazy)[0]
       .resolve({} as IResolveContext)
       .replace(TOKEN, "known");
-    const attributes = { masters, hosts: ["marathon"], securityGroupId: "sg-1", access: MachineAccess.ssh(), deploymentTarget };
+    const attributes = {
+      masters,
+      hosts: ["marathon"],
+      securityGroupId: "sg-1",
+      access: MachineAccess.ssh({ strictHostKeyChecking: false }),
+      deploymentTarget,
+    };
     return { stack, marathon: MarathonService.fromMarathonServiceAttributes(stack, "Imported", attributes) };
   }
 
@@ -264,7 +270,7 @@ function cluster(mastersProps: object, props: object) {
   const marathon = new MarathonService(stack, "Marathon", {
     masters,
     size: 1,
-    access: MachineAccess.ssh(),
+    access: MachineAccess.ssh({ strictHostKeyChecking: false }),
     ...software,
     ...props,
   });

@@ -18,7 +18,7 @@ interface Reached {
   readonly ofAnotherStack?: boolean;
 }
 
-const access = (is: boolean) => (is ? { access: MachineAccess.ssh() } : {});
+const access = (is: boolean) => (is ? { access: MachineAccess.ssh({ strictHostKeyChecking: false }) } : {});
 
 function agentsStack(
   { masters = true, agents = true, ofAnotherStack = false }: Reached,

@@ -41,7 +41,11 @@ interface Cluster {
 /** What the agents of a cluster with `access` have for their executors. */
 function executorsOf({ masters: masterProps, agents, operatingSystem }: Cluster = {}) {
   const stack = newStack();
-  const machines = { access: MachineAccess.ssh(), image: MachineImage.ami("ami-1"), operatingSystem };
+  const machines = {
+    access: MachineAccess.ssh({ strictHostKeyChecking: false }),
+    image: MachineImage.ami("ami-1"),
+    operatingSystem,
+  };
   const nodes = new NodeGroup(stack, "Nodes", { network: newNetwork(stack), size: 1, ...machines });
   const zooKeeper = new ZooKeeperEnsemble(stack, "ZooKeeper", { nodes });
   const masters = new MesosMasters(stack, "Masters", { nodes, zooKeeper, security: ClusterSecurity.open(), ...masterProps });

@@ -27,7 +27,13 @@ export function mastersWithAccess(given: object = {}) {
   const { operatingSystem, size = 1, packages, ...props } = given as Machines;
   const stack = newStack();
   const network = newNetwork(stack);
-  const machines = { network, operatingSystem, size, hostnamePrefix: "masters", access: MachineAccess.ssh() };
+  const machines = {
+    network,
+    operatingSystem,
+    size,
+    hostnamePrefix: "masters",
+    access: MachineAccess.ssh({ strictHostKeyChecking: false }),
+  };
   const nodes = new NodeGroup(stack, "Nodes", machines);
   const zooKeeper = new ZooKeeperEnsemble(stack, "ZooKeeper", { nodes });
   const masters = new MesosMasters(stack, "Masters", { nodes, zooKeeper, packages, security: ClusterSecurity.open(), ...props });

@@ -20,7 +20,7 @@ export const WITH_DOMAIN = { flags: { domain: { fault_domain: { region: { name: 
 /** Masters with `access` in a network with three zones, and functions that add to them. */
 export function cluster(props: Partial<MesosMastersProps> = {}, stack = newStack()) {
   const network = newNetwork(stack);
-  const nodes = new NodeGroup(stack, "Nodes", { network, size: 1, access: MachineAccess.ssh() });
+  const nodes = new NodeGroup(stack, "Nodes", { network, size: 1, access: MachineAccess.ssh({ strictHostKeyChecking: false }) });
   const zooKeeper = new ZooKeeperEnsemble(stack, "ZooKeeper", { nodes });
   const masters = new MesosMasters(stack, "Masters", { nodes, zooKeeper, security: ClusterSecurity.open(), ...props });
   const pool = (id: string, options: Partial<MesosAgentPoolProps> = {}) => new MesosAgentPool(stack, id, { masters, ...options });

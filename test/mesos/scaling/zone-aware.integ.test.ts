@@ -4,7 +4,7 @@ import { scriptOf, scriptParts } from "../../support/steps/run-step";
 import { evaluate } from "../../support/terraform/evaluate";
 import { cluster, WITH_DOMAIN } from "./clusters";
 
-const access = MachineAccess.ssh();
+const access = MachineAccess.ssh({ strictHostKeyChecking: false });
 
 /** A pool in batches of two, and a group with two machines. */
 function stackWith(zoneAware: boolean) {

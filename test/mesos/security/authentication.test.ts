@@ -325,7 +325,7 @@ describe("rejects", () => {
     ["authentication", { authentication: { credentials: [ADMIN] } }],
     ["flags", { flags: { authenticateHttpReadonly: true, authenticateHttpReadwrite: true, credentials: "/etc/mesos/mine" } }],
   ])("machine access without an operator if %s require authentication", (_, props) => {
-    const access = MachineAccess.ssh();
+    const access = MachineAccess.ssh({ strictHostKeyChecking: false });
     const attempt = (given: object) => Synthesized.of(withMasters({ ...props, ...given }).stack);
     expect(() => attempt({ access })).toThrow(
       /Masters\] authentication\.operator is required, because the health checks of machines with `access` must authenticate/,

@@ -36,7 +36,9 @@ export const VEGETA: Options = {
 
 /** A cluster with a Metronome service that jobs can be deployed to. */
 export const metronomeWithAccess = (version = "0.6.70", props: object = {}) =>
-  withMetronome({ archive: archive(version), ...props }, undefined, { access: MachineAccess.ssh() });
+  withMetronome({ archive: archive(version), ...props }, undefined, {
+    access: MachineAccess.ssh({ strictHostKeyChecking: false }),
+  });
 
 /** A job of this Metronome service. */
 export function job(options: Options = VEGETA, version?: string, props?: object) {

@@ -143,7 +143,7 @@ test("explains why machines have no role", () => {
     operatingSystem: OperatingSystem.DEBIAN_12,
     domainName: "example.internal",
     hosts: [{ hostname: "a", address: "10.0.0.1" }],
-    access: MachineAccess.ssh(),
+    access: MachineAccess.ssh({ strictHostKeyChecking: false }),
   });
   expect(() => NodeRole.of(hosts)).toThrow(/not available for existing hosts/);
 });

@@ -37,7 +37,7 @@ test.each<[string, mesos.MachineDefaultsProps]>([
 
 test.each<[string, mesos.MachineDefaultsProps]>([
   ["Ubuntu", { access: DEBIAN.access }],
-  ["SSH", { ...DEBIAN, access: mesos.MachineAccess.ssh() }],
+  ["SSH", { ...DEBIAN, access: mesos.MachineAccess.ssh({ strictHostKeyChecking: false }) }],
   ["no access", { ...DEBIAN, access: undefined }],
   ["the user's image", { ...DEBIAN, image: mesos.MachineImage.ami("ami-1") }],
 ])("it says nothing with %s", (_, defaults) => {

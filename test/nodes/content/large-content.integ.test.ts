@@ -71,7 +71,7 @@ test("sends large files to existing hosts over SSH, without AWS", () => {
 });
 
 test.each([
-  ["with access", MachineAccess.ssh(), "null_resource", "triggers"],
+  ["with access", MachineAccess.ssh({ strictHostKeyChecking: false }), "null_resource", "triggers"],
   ["without access", undefined, "terraform_data", "triggers_replace"],
 ])("plans only the changed part of a large file %s", (_, access, type, argument) => {
   const [before, after] = [TEXT, largeText(5000)].map((content) => {

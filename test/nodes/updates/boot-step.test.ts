@@ -16,7 +16,7 @@ import { newNetwork, newStack, Synthesized } from "../../support/cluster";
 import { steps } from "../../support/steps/steps";
 
 function withAccess(stack = newStack()) {
-  new MachineDefaults(stack, "Defaults", { access: MachineAccess.ssh() });
+  new MachineDefaults(stack, "Defaults", { access: MachineAccess.ssh({ strictHostKeyChecking: false }) });
   return { stack, network: newNetwork(stack) };
 }
 

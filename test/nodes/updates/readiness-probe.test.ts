@@ -23,7 +23,7 @@ import { withPlainReferences } from "../../support/steps/run-step";
 const sha256 = "0123456789abcdef".repeat(4);
 const files = (name: string) => ({ url: `https://files.example.com/${name}`, sha256 });
 const nativeJavaLibrary = NativeJavaLibrary.archive(files("libmesos-bundle-1.11.0.tar.gz"));
-const access = MachineAccess.ssh();
+const access = MachineAccess.ssh({ strictHostKeyChecking: false });
 
 /** Masters with ZooKeeper on the hosts 10.10.0.1 to 3, agents on 4 and 5. */
 function onHosts() {
@@ -90,7 +90,9 @@ test("checks an ensemble and masters on their first machine, after all machines 
 
 test("waits for healthTimeout", () => {
   const stack = emptyStack();
-  const nodes = newHosts(stack, [1], { access: MachineAccess.ssh({ healthTimeout: Duration.seconds(40) }) });
+  const nodes = newHosts(stack, [1], {
+    access: MachineAccess.ssh({ strictHostKeyChecking: false, healthTimeout: Duration.seconds(40) }),
+  });
   expect(new ZooKeeperEnsemble(stack, "ZooKeeper", { nodes }).ready).toBeDefined();
   expect(step(stack, "ZooKeeper").command).toBe("/usr/bin/python3 /dev/fd/3 ready zookeeper 40");
 });

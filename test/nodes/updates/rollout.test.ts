@@ -100,7 +100,7 @@ test("scripts wait for healthTimeout", () => {
       .filter(([path]) => /rollout[^/]*$/.test(path))
       .map(([, { provisioner }]) => /^HEALTH_SECONDS=.*/m.exec(provisioner[0]["remote-exec"].inline[0])?.[0]);
   expect(new Set(waits(cluster()))).toEqual(new Set(["HEALTH_SECONDS=300"]));
-  const access = MachineAccess.ssh({ healthTimeout: Duration.minutes(10) });
+  const access = MachineAccess.ssh({ strictHostKeyChecking: false, healthTimeout: Duration.minutes(10) });
   const stack = emptyStack();
   const nodes = newHosts(stack, [1, 2, 3], { access });
   new ZooKeeperEnsemble(stack, "Zk", { nodes });

@@ -36,7 +36,7 @@ export const MISTAKES: Readonly<Record<string, Mistakes>> = {
     valid: () => ({
       operatingSystem: OperatingSystem.DEBIAN_12,
       domainName: "example.internal",
-      access: MachineAccess.ssh(),
+      access: MachineAccess.ssh({ strictHostKeyChecking: false }),
       hosts: [1, 2].map((index) => ({ hostname: `host-${index}`, address: `10.30.0.${index}` })),
     }),
     wrong: { "hosts.0.hostname": 1, "hosts.1.address": undefined, batchSize: "2", memory: 4096 },

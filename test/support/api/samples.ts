@@ -4,7 +4,7 @@ import { Construct } from "constructs";
 import * as mesos from "../../../lib";
 import { newStack } from "../cluster";
 
-const access = () => mesos.MachineAccess.ssh();
+const access = () => mesos.MachineAccess.ssh({ strictHostKeyChecking: false });
 const secret = () => mesos.Secret.fromParameter("/mesos/secret");
 const download = { url: "https://files.example.com/archive.tar.gz", sha256: "ab".repeat(32) };
 const checksum = () => ({ sha256: download.sha256 });
@@ -198,7 +198,7 @@ export const COMPANIONS: Readonly<Record<string, ((fixtures: Fixtures) => object
       operatingSystem: mesos.OperatingSystem.DEBIAN_12,
       domainName: "mesos.example.internal",
       hosts: [{ hostname: "sample", address: "10.30.0.9" }],
-      access: mesos.MachineAccess.ssh(),
+      access: mesos.MachineAccess.ssh({ strictHostKeyChecking: false }),
     }),
   }),
   MesosTeamProps: (fixtures) => ({ pool: fixtures.of("DockerPool") }),

@@ -16,7 +16,7 @@ import { withPlainReferences } from "./run-step";
 export const [FIRST, SECOND, THIRD] = ["127.0.0.1", "127.0.0.2", "127.0.0.3"];
 /** Their zones, with `zoneAware`. */
 export const ZONES = ["eu-west-1a", "eu-west-1b", "eu-west-1c"];
-const current = { image: MachineImage.ami("ami-1"), access: MachineAccess.ssh() };
+const current = { image: MachineImage.ami("ami-1"), access: MachineAccess.ssh({ strictHostKeyChecking: false }) };
 export const OLD = { operatingSystem: OperatingSystem.UBUNTU_16_04, packages: MesosPackages.mesosphere({ version: "1.8.0" }) };
 export const FLAGS = { default_role: "*", reconfiguration_policy: "equal" };
 export const AGENT = { port: 5051, used_resources: { cpus: 1, mem: 64, disk: 0 }, selfReport: { flags: FLAGS } };

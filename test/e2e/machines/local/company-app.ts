@@ -19,6 +19,7 @@ const bastion = { host: "bastion.corp.invalid", hostKey };
 new mesos.MachineDefaults(stack, "Defaults", {
   operatingSystem: mesos.OperatingSystem.DEBIAN_12,
   access: mesos.MachineAccess.ssh({
+    strictHostKeyChecking: false,
     privateKeyPath: "/no/such/key",
     bastion,
     hostKeys: { "mesos-1": hostKey, "mesos-2": hostKey, "mesos-3": hostKey },

@@ -41,11 +41,11 @@ const app = new App();
 const stack = new TerraformStack(app, "mesosubuntu16");
 ${NEW_PROVIDER}
 const privateKeyPath = "${privateKeyPath}";
-const oldAccess = mesos.MachineAccess.ssh({ user: "admin", privateKeyPath, hostKeys });
+const oldAccess = mesos.MachineAccess.ssh({ strictHostKeyChecking: false, user: "admin", privateKeyPath, hostKeys });
 new mesos.MachineDefaults(stack, "Defaults", {
   operatingSystem: mesos.OperatingSystem.DEBIAN_12,
   image: mesos.MachineImage.ami("ami-1"),
-  access: mesos.MachineAccess.ssh({ privateKeyPath }),
+  access: mesos.MachineAccess.ssh({ strictHostKeyChecking: false, privateKeyPath }),
 });
 const network = new mesos.ClusterNetwork(stack, "Network", {
   cidrBlock: "${NEW_NETWORK}",

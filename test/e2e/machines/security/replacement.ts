@@ -49,7 +49,9 @@ export function describeReplacement(props: () => ReplacementProps): void {
     const { running, withImage } = props();
     const { privateKeyPath } = running;
     const publicKey = readFileSync(`${privateKeyPath}.pub`, "utf8").trim();
-    running.terraform.write(withImage("ami-2", { publicKey, access: MachineAccess.ssh({ privateKeyPath, hostKeys }) }));
+    running.terraform.write(
+      withImage("ami-2", { publicKey, access: MachineAccess.ssh({ strictHostKeyChecking: false, privateKeyPath, hostKeys }) }),
+    );
   }
 
   observe("status shows it as healthy", async (run) => {

@@ -47,7 +47,7 @@ function stack(vendor: VendorRepository) {
   const nodes = new NodeGroup(made, "Nodes", {
     network,
     ...machines,
-    access: MachineAccess.ssh(),
+    access: MachineAccess.ssh({ strictHostKeyChecking: false }),
     size: 1,
     hostnamePrefix: "node",
   });

@@ -62,7 +62,7 @@ function newCluster(vendor: VendorRepository, program: string) {
     masters,
     ...machines,
     size: 1,
-    access: MachineAccess.ssh(),
+    access: MachineAccess.ssh({ strictHostKeyChecking: false }),
     program: FrameworkProgram.fromFile(program),
     command: ["node", "scheduler.js"],
     packages: ["nodejs"],

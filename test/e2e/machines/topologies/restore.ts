@@ -30,7 +30,7 @@ function newCluster(vendor: VendorRepository) {
   const machines = {
     operatingSystem: OperatingSystem.UBUNTU_16_04,
     image: MachineImage.ami("ami-1"),
-    access: MachineAccess.ssh(),
+    access: MachineAccess.ssh({ strictHostKeyChecking: false }),
   };
   const nodes = new NodeGroup(stack, "Nodes", { network, ...machines, hostnamePrefix: "node" });
   const from = (kind: "a" | "b") => ({

@@ -46,7 +46,7 @@ const SSD: ExpectedAgent = { attributes: { disk: "ssd", rack: "r1" }, cpus: 2, m
 const HDD: ExpectedAgent = { attributes: { disk: "hdd", generation: 2 }, cpus: 0.5, mem: 256, ports: "[32000-32009]" };
 
 /** Nobody goes this way, but with it members may ask each other. */
-const access = MachineAccess.ssh();
+const access = MachineAccess.ssh({ strictHostKeyChecking: false });
 
 const HEAP = Size.mebibytes(256);
 const MASTER_FLAGS = {

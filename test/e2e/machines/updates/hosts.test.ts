@@ -109,7 +109,7 @@ describeMachines("existing hosts with SSH access", () => {
   beforeAll(async () => {
     vendor = await vendorRepository({ more: repacked(folder, "aventer-mesos", OLD_VERSION) });
     const { privateKeyPath, publicKey } = newKeyPair(folder);
-    const listed = infos(stackOf(vendor, { access: MachineAccess.ssh(), ...FOUR }));
+    const listed = infos(stackOf(vendor, { access: MachineAccess.ssh({ strictHostKeyChecking: false }), ...FOUR }));
     const vpc = plainVpc([...MASTERS, ...AGENTS, ...FOURTH], listed, publicKey);
     bench = await Bench.start(vpc, { vendor, image: await buildPackagesLayer() });
     cluster = new Cluster(bench, MEMBERS);
@@ -139,7 +139,9 @@ describeMachines("existing hosts with SSH access", () => {
 
   const written = ({ seconds, ...settings }: Trial = {}) => {
     const healthTimeout = seconds === undefined ? undefined : Duration.seconds(seconds);
-    terraform.write(stackOf(vendor, { access: MachineAccess.ssh({ ...ssh, healthTimeout }), ...settings }));
+    terraform.write(
+      stackOf(vendor, { access: MachineAccess.ssh({ strictHostKeyChecking: false, ...ssh, healthTimeout }), ...settings }),
+    );
   };
 
   async function tryApply(trial: Trial = {}, ...flags: string[]): Promise<Applied> {

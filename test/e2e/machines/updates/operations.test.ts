@@ -61,7 +61,11 @@ function cluster(vendor: VendorRepository, { certificate, privateKey }: ReturnTy
   const repository = mirror(vendor);
   const packages = isOld ? MesosPackages.mesosphere({ repository, version: "1.8.0" }) : MesosPackages.clusterd({ repository });
   const operatingSystem = isOld ? OperatingSystem.UBUNTU_16_04 : OperatingSystem.DEBIAN_12;
-  const machines = { operatingSystem, image: MachineImage.ami("ami-1"), access: MachineAccess.ssh() };
+  const machines = {
+    operatingSystem,
+    image: MachineImage.ami("ami-1"),
+    access: MachineAccess.ssh({ strictHostKeyChecking: false }),
+  };
   const nodes = new NodeGroup(stack, "Nodes", { network, ...machines, size: 1, hostnamePrefix: "node" });
   const zooKeeper = new ZooKeeperEnsemble(stack, "ZooKeeper", { nodes, heapSize: Size.mebibytes(128) });
   const secret = (text: string) => Secret.unsafePlainText(text);

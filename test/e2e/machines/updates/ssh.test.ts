@@ -26,7 +26,7 @@ let tries = 0;
 function stackOf(steps: Record<string, Step>): TerraformStack {
   const stack = new TerraformStack(new App(), "steps");
   for (const [id, { host, ssh, script = "true", others = [] }] of Object.entries(steps)) {
-    const access = MachineAccess.ssh(ssh);
+    const access = MachineAccess.ssh({ strictHostKeyChecking: false, ...ssh });
     const targets = [host, ...others].map(({ privateIp, hostname }) => ({
       host: privateIp,
       hostname,

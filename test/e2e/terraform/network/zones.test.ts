@@ -41,7 +41,7 @@ function platform({ voters, proxies, stage, acknowledged, addresses }: Layout): 
     new NodeGroup(scope, id, {
       network,
       members: names.map((hostname) => ({ hostname, privateIp: addresses?.[hostname] })),
-      access: MachineAccess.ssh(),
+      access: MachineAccess.ssh({ strictHostKeyChecking: false }),
     });
   const nodes = group(stack, "Nodes", voters);
   const masters = new MesosMasters(stack, "Masters", { nodes, zooKeeper: new ZooKeeperEnsemble(stack, "ZooKeeper", { nodes }) });

@@ -12,7 +12,7 @@ interface Edit {
 
 function program({ zones = "ab", size = 2, ...options }: Partial<Edit>) {
   const stack = newStack();
-  new mesos.MachineDefaults(stack, "Defaults", { access: mesos.MachineAccess.ssh() });
+  new mesos.MachineDefaults(stack, "Defaults", { access: mesos.MachineAccess.ssh({ strictHostKeyChecking: false }) });
   const network = newNetwork(stack, { availabilityZones: [...zones].map((letter) => `eu-west-1${letter}`), natGateways: 1 });
   const nodes = new mesos.NodeGroup(stack, "Nodes", { network, size: 1 });
   const zooKeeper = new mesos.ZooKeeperEnsemble(stack, "ZooKeeper", { nodes });

@@ -20,7 +20,7 @@ const NEW_SYSTEM = { operatingSystem: mesos.OperatingSystem.UBUNTU_22_04, image:
 
 function program({ node, heapSize, agents, hosts, isOlderVersion = false }: Partial<Edit>) {
   const stack = newStack();
-  const access = mesos.MachineAccess.ssh();
+  const access = mesos.MachineAccess.ssh({ strictHostKeyChecking: false });
   const machines = { access, image: mesos.MachineImage.ami("ami-1") };
   const network = newNetwork(stack, { availabilityZones: ["eu-west-1a"] });
   const nodes = new mesos.NodeGroup(stack, "Node", { network, size: 1, ...machines, ...node });

@@ -26,7 +26,7 @@ import { marathonWithAccess, WEB } from "../applications";
 import { importedCluster, importMarathon, StackJson, synthesize } from "../stacks";
 
 const SSM = MachineAccess.systemsManager();
-const SSH = MachineAccess.ssh();
+const SSH = MachineAccess.ssh({ strictHostKeyChecking: false });
 const POD = { id: "/pod", containers: [{ name: "main", exec: { command: { shell: "x" } }, resources: { cpus: 0.1, mem: 32 } }] };
 
 const beside = (stack: TerraformStack, id = "apps") => new TerraformStack(App.of(stack), id);

@@ -10,7 +10,7 @@ import { withMarathon } from "../../marathons";
 import { ENDPOINT, WEB } from "../applications";
 import { largeGroup } from "../groups";
 
-const ACCESS = { SSH: MachineAccess.ssh(), "Systems Manager": MachineAccess.systemsManager() };
+const ACCESS = { SSH: MachineAccess.ssh({ strictHostKeyChecking: false }), "Systems Manager": MachineAccess.systemsManager() };
 
 function cluster(access: MachineAccess, count: number) {
   const made = withMarathon({}, undefined, { access, size: 3 });

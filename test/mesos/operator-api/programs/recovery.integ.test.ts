@@ -342,6 +342,6 @@ describe("before a batch", () => {
 });
 
 test("waits as long as healthTimeout of the agents' access, or five minutes", () => {
-  const slow = stepsOf({ access: MachineAccess.ssh({ healthTimeout: Duration.minutes(20) }) });
+  const slow = stepsOf({ access: MachineAccess.ssh({ strictHostKeyChecking: false, healthTimeout: Duration.minutes(20) }) });
   expect([undrain, slow.drain, slow.undrain].map((script) => partsOf(script).input.healthSeconds)).toEqual([300, 1200, 1200]);
 });

@@ -12,7 +12,11 @@ type Program = (mesos: typeof Library, stack: TerraformStack, added: Added) => v
 const composed: Program = (mesos, stack, added) => {
   const { Duration, MachineAccess, MachineImage } = mesos;
   const backup = { retention: Duration.days(2) };
-  new mesos.MachineDefaults(stack, "Defaults", { access: MachineAccess.ssh(), image: MachineImage.ami("ami-1"), backup });
+  new mesos.MachineDefaults(stack, "Defaults", {
+    access: MachineAccess.ssh({ strictHostKeyChecking: false }),
+    image: MachineImage.ami("ami-1"),
+    backup,
+  });
   const network = new mesos.ClusterNetwork(stack, "Network", {
     cidrBlock: "10.20.0.0/16",
     availabilityZones: ["eu-west-1a"],
