@@ -2,6 +2,7 @@ import { Testing } from "cdktf";
 import {
   ArchiveBuilder,
   ArchiveBuilderProps,
+  ClusterSecurity,
   MachineImage,
   MesosAgentPool,
   MesosMasters,
@@ -18,7 +19,9 @@ function warningsOf(props: Partial<ArchiveBuilderProps>): string[] {
   const { url, sha256 } = new ArchiveBuilder(stack, "Build", { network, commands: ["true"], folder: "out", ...props });
   const packages = MesosPackages.archive({ version: "1.11.0", clusterdRelease: "0.9.0", url, sha256 });
   const zooKeeper = new ZooKeeperEnsemble(stack, "ZooKeeper", { network });
-  new MesosAgentPool(stack, "Agents", { masters: new MesosMasters(stack, "Masters", { zooKeeper, packages }) });
+  new MesosAgentPool(stack, "Agents", {
+    masters: new MesosMasters(stack, "Masters", { zooKeeper, packages, security: ClusterSecurity.open() }),
+  });
   Testing.synth(stack, true);
   return warnings(stack).filter((warning) => warning.includes("compiled programs"));
 }

@@ -1,5 +1,5 @@
 import { spawnSync } from "child_process";
-import { MesosMasters, OperatingSystem, ZooKeeperEnsemble, ZooKeeperEnsembleProps } from "../../lib";
+import { ClusterSecurity, MesosMasters, OperatingSystem, ZooKeeperEnsemble, ZooKeeperEnsembleProps } from "../../lib";
 import { pythonProgram } from "../../lib/bundler/program";
 import { SynthesizedCluster } from "../../lib/testing";
 import { newNetwork, newStack, warnings } from "../support/cluster";
@@ -10,7 +10,7 @@ import { zooKeeperArchive } from "../support/zookeeper/archive";
 function cluster(props: Partial<ZooKeeperEnsembleProps> = {}) {
   const stack = newStack();
   const zooKeeper = new ZooKeeperEnsemble(stack, "ZooKeeper", { network: newNetwork(stack), hostnamePrefix: "zk", ...props });
-  new MesosMasters(stack, "Masters", { zooKeeper, hostnamePrefix: "master" });
+  new MesosMasters(stack, "Masters", { zooKeeper, hostnamePrefix: "master", security: ClusterSecurity.open() });
   const machines = SynthesizedCluster.fromStack(stack);
   return { member: machines.machine("zk-1").text, master: machines.machine("master-1").text };
 }

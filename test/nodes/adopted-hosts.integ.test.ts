@@ -4,6 +4,7 @@ import { adoptedHostsOf, DeployedStack } from "../../cli/cluster/cluster";
 import { checkScripts } from "../../cli/commands/adopt/preview/check-scripts";
 import { manifestsOf } from "../../cli/stacks/manifests";
 import {
+  ClusterSecurity,
   MarathonApplication,
   MarathonPackages,
   MarathonService,
@@ -43,6 +44,7 @@ function cluster(stack = emptyStack(), name = "production") {
     packages,
     cluster: name,
     flags: { authenticateFrameworks: true, credentials: "/etc/mesos/credentials" },
+    security: ClusterSecurity.open(),
   });
   new MesosAgentPool(stack, "Agents", { masters, nodes: newHosts(stack, [], { ...adopted, hosts }, "Workers") });
   new MesosAgentPool(stack, "Small", { masters, nodes: nodes.select(["host-3"]), workDir: "/var/lib/agent" });

@@ -1,6 +1,7 @@
 import { writeFileSync } from "fs";
 import { TerraformStack } from "cdktf";
 import {
+  ClusterSecurity,
   CniNetwork,
   JenkinsMesos,
   MarathonPackages,
@@ -31,7 +32,7 @@ const nativeJavaLibrary = NativeJavaLibrary.archive(files("libmesos-bundle-1.11.
 function cluster(stack = emptyStack()) {
   const nodes = newHosts(stack, [1, 2, 3], {}, "MasterHosts");
   const zooKeeper = new ZooKeeperEnsemble(stack, "ZooKeeper", { nodes });
-  const masters = new MesosMasters(stack, "Masters", { nodes, zooKeeper });
+  const masters = new MesosMasters(stack, "Masters", { nodes, zooKeeper, security: ClusterSecurity.open() });
   const agents = new MesosAgentPool(stack, "Agents", { nodes: newHosts(stack, [4, 5], {}, "AgentHosts"), masters });
   return { stack, nodes, zooKeeper, masters, agents };
 }

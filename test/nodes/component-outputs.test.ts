@@ -1,6 +1,7 @@
 import { TerraformOutput, TerraformStack, Testing } from "cdktf";
 import {
   ClusterNetwork,
+  ClusterSecurity,
   ComponentOutputs,
   ExistingHosts,
   MachineAccess,
@@ -32,7 +33,7 @@ function cluster(machines = {}) {
 
 test("a stack prints the addresses of its masters, and commands that connect to them", () => {
   const { stack, nodes, zooKeeper } = cluster();
-  new MesosMasters(stack, "Masters", { nodes, zooKeeper });
+  new MesosMasters(stack, "Masters", { nodes, zooKeeper, security: ClusterSecurity.open() });
   const { endpoints, shell, forward_port: forwarding } = outputsOf(stack).Masters.value;
   expect(endpoints).toEqual(["http://mesos-1.example.internal:5050"]);
   expect(shell).toMatch(
@@ -46,7 +47,7 @@ test("a stack prints the addresses of its masters, and commands that connect to 
 
 test("a stack can remove the outputs of its components, and keeps its own", () => {
   const { stack, nodes, zooKeeper } = cluster();
-  new MesosMasters(stack, "Masters", { nodes, zooKeeper });
+  new MesosMasters(stack, "Masters", { nodes, zooKeeper, security: ClusterSecurity.open() });
   new TerraformOutput(stack, "own", { value: "kept" });
   ComponentOutputs.disable(stack);
   expect(outputsOf(stack)).toEqual({ own: { value: "kept" } });
@@ -61,7 +62,9 @@ test.each([
   ],
 ] as Array<[string, (stack: TerraformStack) => void]>)("the CLI's list has exactly Terraform's outputs if %s", (_, change) => {
   const { stack, nodes, zooKeeper } = cluster({ access: MachineAccess.systemsManager() });
-  const marathon = new MarathonService(stack, "Marathon", { masters: new MesosMasters(stack, "Masters", { nodes, zooKeeper }) });
+  const marathon = new MarathonService(stack, "Marathon", {
+    masters: new MesosMasters(stack, "Masters", { nodes, zooKeeper, security: ClusterSecurity.open() }),
+  });
   new MarathonApplication(stack, "Hello", { marathon, id: "/hello", cmd: "sleep 60" });
   change(stack);
   stack.prepareStack();
@@ -79,13 +82,13 @@ test("existing hosts have no commands of Systems Manager", () => {
     access: MachineAccess.ssh({ strictHostKeyChecking: false, user: "admin" }),
   });
   const zooKeeper = new ZooKeeperEnsemble(stack, "ZooKeeper", { nodes });
-  new MesosMasters(stack, "Masters", { nodes, zooKeeper });
+  new MesosMasters(stack, "Masters", { nodes, zooKeeper, security: ClusterSecurity.open() });
   expect(outputsOf(stack).Masters.value).toEqual({ endpoints: ["http://mesos-1.example.internal:5050"] });
 });
 
 test("the commands are properties, which other stacks can use", () => {
   const { stack, nodes, zooKeeper } = cluster();
-  const { commands } = new MesosMasters(stack, "Masters", { nodes, zooKeeper });
+  const { commands } = new MesosMasters(stack, "Masters", { nodes, zooKeeper, security: ClusterSecurity.open() });
   const other = new TerraformStack(stack.node.root, "Other");
   new TerraformOutput(other, "shell", { value: commands?.shell });
   [stack, other].forEach((each) => each.prepareStack());
@@ -100,7 +103,7 @@ test("every service with a web UI has an output", () => {
 
 test("an output of the user keeps its name", () => {
   const { stack, nodes, zooKeeper } = cluster();
-  new MesosMasters(stack, "Masters", { nodes, zooKeeper });
+  new MesosMasters(stack, "Masters", { nodes, zooKeeper, security: ClusterSecurity.open() });
   new TerraformOutput(stack, "own", { value: { a: 1 } }).overrideLogicalId("Masters");
   expect(outputsOf(stack)).toEqual({ Masters: { value: { a: 1 } } });
 });

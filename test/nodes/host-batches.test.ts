@@ -1,5 +1,6 @@
 import { TerraformStack } from "cdktf";
 import {
+  ClusterSecurity,
   ExistingHosts,
   MarathonPackages,
   MarathonService,
@@ -18,7 +19,11 @@ const files = (name: string) => ({ url: `https://files.example.com/${name}`, sha
 function cluster(size: number, batchSize?: number): TerraformStack {
   const stack = emptyStack();
   const nodes = newHosts(stack, [1], {}, "MasterHosts");
-  const masters = new MesosMasters(stack, "Masters", { nodes, zooKeeper: new ZooKeeperEnsemble(stack, "ZooKeeper", { nodes }) });
+  const masters = new MesosMasters(stack, "Masters", {
+    nodes,
+    zooKeeper: new ZooKeeperEnsemble(stack, "ZooKeeper", { nodes }),
+    security: ClusterSecurity.open(),
+  });
   const numbers = Array.from({ length: size }, (_, index) => 11 + index);
   new MesosAgentPool(stack, "Agents", { masters, nodes: newHosts(stack, numbers, { batchSize }, "AgentHosts") });
   return stack;
@@ -83,7 +88,7 @@ describe("hosts with a batch size can run", () => {
   const stack = emptyStack();
   const one = newHosts(stack, [1], {}, "MasterHosts");
   const zooKeeper = new ZooKeeperEnsemble(stack, "ZooKeeper", { nodes: one });
-  const masters = new MesosMasters(stack, "Masters", { nodes: one, zooKeeper });
+  const masters = new MesosMasters(stack, "Masters", { nodes: one, zooKeeper, security: ClusterSecurity.open() });
   let next = 20;
   const hosts = (batchSize: number): ExistingHosts => {
     next += 3;
@@ -103,7 +108,13 @@ describe("hosts with a batch size can run", () => {
     [
       "no masters",
       "Mesos masters",
-      (nodes) => new MesosMasters(stack, `Masters${next}`, { nodes, zooKeeper, zkPath: `/mesos-${next}` }),
+      (nodes) =>
+        new MesosMasters(stack, `Masters${next}`, {
+          nodes,
+          zooKeeper,
+          zkPath: `/mesos-${next}`,
+          security: ClusterSecurity.open(),
+        }),
     ],
     ["no instances of Marathon", "instances of Marathon", marathon],
   ])("%s", (_, what, make) => {

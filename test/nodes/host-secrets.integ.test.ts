@@ -1,7 +1,15 @@
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "fs";
 import { tmpdir, userInfo } from "os";
 import { dirname, join } from "path";
-import { MarathonApplication, MarathonGroup, MarathonService, MesosMasters, Secret, ZooKeeperEnsemble } from "../../lib";
+import {
+  ClusterSecurity,
+  MarathonApplication,
+  MarathonGroup,
+  MarathonService,
+  MesosMasters,
+  Secret,
+  ZooKeeperEnsemble,
+} from "../../lib";
 import { OperatingSystem } from "../../lib/machine/operating-system";
 import { renderSecrets } from "../../lib/machine/secrets/secret-files";
 import { KEEP_VALUE } from "../../lib/workloads/definitions/kept-values";
@@ -59,6 +67,7 @@ describe.each(PYTHONS)("a deployment with %s", (python) => {
     const masters = new MesosMasters(stack, "Masters", {
       nodes,
       zooKeeper: new ZooKeeperEnsemble(stack, "ZooKeeper", { nodes }),
+      security: ClusterSecurity.open(),
     });
     return { stack, marathon: new MarathonService(stack, "Marathon", { masters, nodes }) };
   }

@@ -1,4 +1,4 @@
-import { MesosAgentPool, MesosMasters, NodeGroup, ZooKeeperEnsemble } from "../../lib";
+import { ClusterSecurity, MesosAgentPool, MesosMasters, NodeGroup, ZooKeeperEnsemble } from "../../lib";
 import { withoutPoolLocals } from "../../lib/contracts/stack/pool-locals";
 import { MAX_SMALL_POOL } from "../../lib/nodes/large-pools";
 import { newNetwork, newStack, Synthesized } from "../support/cluster";
@@ -6,7 +6,11 @@ import { evaluate } from "../support/terraform/evaluate";
 
 const stack = newStack();
 const nodes = new NodeGroup(stack, "Nodes", { network: newNetwork(stack), size: 1 });
-const masters = new MesosMasters(stack, "Masters", { nodes, zooKeeper: new ZooKeeperEnsemble(stack, "Zk", { nodes }) });
+const masters = new MesosMasters(stack, "Masters", {
+  nodes,
+  zooKeeper: new ZooKeeperEnsemble(stack, "Zk", { nodes }),
+  security: ClusterSecurity.open(),
+});
 new MesosAgentPool(stack, "Agents", { masters, size: MAX_SMALL_POOL + 1, workDirVolume: {} });
 
 const { resource } = withoutPoolLocals(Synthesized.of(stack).json);

@@ -2,6 +2,7 @@ import { TerraformResource, TerraformStack, Testing } from "cdktf";
 import { PlannedStack } from "../../cli/commands/review/reading/planned-stack";
 import {
   AgentScaling,
+  ClusterSecurity,
   MachineAccess,
   MesosAgentPool,
   MesosAgentPoolProps,
@@ -28,7 +29,11 @@ function cluster(props: Partial<MesosAgentPoolProps> = { access }) {
   // The early check also edits the JSON, and `directJson` would lack it.
   const stack = newStack("test", Testing.app({ context: { [EARLY_CHECK_CONTEXT]: false } }));
   const nodes = new NodeGroup(stack, "Nodes", { network: newNetwork(stack), access });
-  const masters = new MesosMasters(stack, "Masters", { nodes, zooKeeper: new ZooKeeperEnsemble(stack, "Zk", { nodes }) });
+  const masters = new MesosMasters(stack, "Masters", {
+    nodes,
+    zooKeeper: new ZooKeeperEnsemble(stack, "Zk", { nodes }),
+    security: ClusterSecurity.open(),
+  });
   const pool = new MesosAgentPool(stack, "Agents", { masters, size: LARGE, ...props }).nodes as NodePool;
   return { stack, masters, pool, instance: pool.node.defaultChild as TerraformResource };
 }

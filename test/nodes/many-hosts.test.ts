@@ -1,11 +1,15 @@
-import { MesosAgentPool, MesosMasters, ZooKeeperEnsemble } from "../../lib";
+import { ClusterSecurity, MesosAgentPool, MesosMasters, ZooKeeperEnsemble } from "../../lib";
 import { Synthesized } from "../support/cluster";
 import { emptyStack, newHosts } from "../support/stacks/hosts";
 
 function cluster(agents: number): Synthesized {
   const stack = emptyStack();
   const nodes = newHosts(stack, [100], {}, "Voters");
-  const masters = new MesosMasters(stack, "Masters", { nodes, zooKeeper: new ZooKeeperEnsemble(stack, "Zk", { nodes }) });
+  const masters = new MesosMasters(stack, "Masters", {
+    nodes,
+    zooKeeper: new ZooKeeperEnsemble(stack, "Zk", { nodes }),
+    security: ClusterSecurity.open(),
+  });
 
   const numbers = Array.from({ length: agents }, (_, index) => index + 1);
   new MesosAgentPool(stack, "Agents", { masters, nodes: newHosts(stack, numbers) });

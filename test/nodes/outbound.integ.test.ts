@@ -1,6 +1,7 @@
 import { TerraformVariable } from "cdktf";
 import {
   ArchiveBuilder,
+  ClusterSecurity,
   CommonMachineOptions,
   DockerEngine,
   HttpProxy,
@@ -28,7 +29,7 @@ function clusterWith(options: CommonMachineOptions) {
   const stack = newStack();
   const nodes = new NodeGroup(stack, "Node", { network: newNetwork(stack), size: 1, ...options });
   const zooKeeper = new ZooKeeperEnsemble(stack, "ZooKeeper", { nodes });
-  const masters = new MesosMasters(stack, "Masters", { nodes, zooKeeper });
+  const masters = new MesosMasters(stack, "Masters", { nodes, zooKeeper, security: ClusterSecurity.open() });
   new MesosAgentPool(stack, "Agents", {
     nodes,
     masters,

@@ -1,6 +1,7 @@
 import { TerraformStack, Testing } from "cdktf";
 import {
   ArchiveBuilder,
+  ClusterSecurity,
   ExistingHosts,
   FrameworkProgram,
   INodes,
@@ -56,7 +57,10 @@ test("installs a built module only on the agents that load it", () => {
   const stack = newStack();
   const network = newNetwork(stack);
   const { url, sha256 } = new ArchiveBuilder(stack, "Build", { network, commands: ["true"], folder: "out" });
-  const masters = new MesosMasters(stack, "Masters", { zooKeeper: new ZooKeeperEnsemble(stack, "ZooKeeper", { network }) });
+  const masters = new MesosMasters(stack, "Masters", {
+    zooKeeper: new ZooKeeperEnsemble(stack, "ZooKeeper", { network }),
+    security: ClusterSecurity.open(),
+  });
   const modules = [MesosModule.archive({ url, sha256, path: "lib/libx.so" }, "org_example_X")];
   new MesosAgentPool(stack, "Agents", { masters, size: 1, modules });
   const machines = SynthesizedCluster.fromStack(stack).machines.filter(({ files }) =>
@@ -80,6 +84,7 @@ test("installs Mesos and a scheduler from builds in a different stack", () => {
   const masters = new MesosMasters(stack, "Masters", {
     zooKeeper: new ZooKeeperEnsemble(stack, "ZooKeeper", { network }),
     packages,
+    security: ClusterSecurity.open(),
   });
   new MesosAgentPool(stack, "Agents", { masters, size: 1, packages });
   const program = FrameworkProgram.fromArchive({ url: scheduler.url, sha256: scheduler.sha256 });

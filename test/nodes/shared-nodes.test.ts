@@ -1,6 +1,7 @@
 import { TerraformStack } from "cdktf";
 import fc from "fast-check";
 import {
+  ClusterSecurity,
   INamedNodes,
   INodes,
   JenkinsMesos,
@@ -103,7 +104,7 @@ function make(layout: Layout): TerraformStack {
   };
   const zooKeeper = new ZooKeeperEnsemble(stack, "ZooKeeper", on(layout.zooKeeper));
   const second = new ZooKeeperEnsemble(stack, "Second", on(layout.second));
-  const masters = new MesosMasters(stack, "Masters", { zooKeeper, ...on(layout.masters) });
+  const masters = new MesosMasters(stack, "Masters", { zooKeeper, security: ClusterSecurity.open(), ...on(layout.masters) });
   const addAgents = () =>
     layout.agents.forEach((name, index) => new MesosAgentPool(stack, `Agents${index}`, { masters, ...on(name) }));
   if (!layout.agentsLast) {
@@ -174,7 +175,7 @@ test("ZooKeeper's dataDir must not be inside a different volume", () => {
   const stack = newStack();
   const nodes = new NodeGroup(stack, "Nodes", { network: newNetwork(stack) });
   const zooKeeper = new ZooKeeperEnsemble(stack, "ZooKeeper", { nodes, dataDir: "/var/lib/mesos/zookeeper" });
-  expect(() => new MesosMasters(stack, "Masters", { nodes, zooKeeper })).toThrow(
+  expect(() => new MesosMasters(stack, "Masters", { nodes, zooKeeper, security: ClusterSecurity.open() })).toThrow(
     "of zookeeper must not be inside that of mesos-master",
   );
 });

@@ -1,7 +1,7 @@
 import { readFileSync, writeFileSync } from "fs";
 import { join } from "path";
 import { TerraformStack, TerraformVariable } from "cdktf";
-import { MesosMasters, NodeGroup, SoftwareMirror, SynthesizedCluster, ZooKeeperEnsemble } from "../../lib";
+import { ClusterSecurity, MesosMasters, NodeGroup, SoftwareMirror, SynthesizedCluster, ZooKeeperEnsemble } from "../../lib";
 import { addMachine, download } from "../cli/software/vendor-stack";
 import { addFakeMirror, MIRROR_LOCATION, nodesOf } from "../fakes/vendors/fake-mirror";
 import { newNetwork, newStack, Synthesized, warnings } from "../support/cluster";
@@ -14,7 +14,11 @@ const lockFile = join(temporaryFolder(), "lock.json");
 const addMirror = (stack: TerraformStack) => addFakeMirror(stack, lockFile);
 
 function addMasters(stack: TerraformStack, nodes: NodeGroup | ReturnType<typeof newHosts>): void {
-  new MesosMasters(stack, "Masters", { nodes, zooKeeper: new ZooKeeperEnsemble(stack, "Zk", { nodes }) });
+  new MesosMasters(stack, "Masters", {
+    nodes,
+    zooKeeper: new ZooKeeperEnsemble(stack, "Zk", { nodes }),
+    security: ClusterSecurity.open(),
+  });
 }
 
 const policies = (stack: TerraformStack) =>

@@ -5,6 +5,7 @@ import * as library from "../../lib";
 import {
   AclEntity,
   ClusterNetwork,
+  ClusterSecurity,
   Duration,
   JavaRuntime,
   MachineAccess,
@@ -122,7 +123,7 @@ test("rejects values of a different class, and gaps in lists", () => {
   expect(() => new NodeGroup(stack, "A", { network, rootVolumeSize: Duration.seconds(3) as never })).toThrow(
     "rootVolumeSize must be a Size, got 3secs",
   );
-  expect(() => new MesosMasters(stack, "B", { zooKeeper: network as never })).toThrow(
+  expect(() => new MesosMasters(stack, "B", { zooKeeper: network as never, security: ClusterSecurity.open() })).toThrow(
     "zooKeeper must be a ZooKeeperEnsemble, got Stack/Network",
   );
   expect(() => new NodeGroup(stack, "C", { network, members: [undefined as never] })).toThrow(

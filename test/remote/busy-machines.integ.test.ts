@@ -4,7 +4,7 @@ import { tmpdir } from "os";
 import { join } from "path";
 import { promisify } from "util";
 import { gzipSync } from "zlib";
-import { MachineAccess, MesosAgentPool, MesosMasters, MesosRoleWeight, ZooKeeperEnsemble } from "../../lib";
+import { ClusterSecurity, MachineAccess, MesosAgentPool, MesosMasters, MesosRoleWeight, ZooKeeperEnsemble } from "../../lib";
 import { RUN_COMMAND } from "../../lib/contracts/programs/run-command";
 import { FAKE_CONCURRENT_SYSTEMS_MANAGER } from "../fakes/fake-systems-manager";
 import { newNetwork, newStack, Synthesized } from "../support/cluster";
@@ -74,7 +74,7 @@ test("drains, settings, and their removals are such steps", () => {
   const stack = newStack();
   const access = MachineAccess.systemsManager();
   const zooKeeper = new ZooKeeperEnsemble(stack, "ZooKeeper", { network: newNetwork(stack), access });
-  const masters = new MesosMasters(stack, "Masters", { zooKeeper, access });
+  const masters = new MesosMasters(stack, "Masters", { zooKeeper, access, security: ClusterSecurity.open() });
   new MesosAgentPool(stack, "Agents", { masters, access });
   new MesosRoleWeight(stack, "Weight", { masters, role: "a", weight: 2 });
   const synthesized = Synthesized.of(stack);

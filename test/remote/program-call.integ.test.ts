@@ -1,5 +1,13 @@
 import { TerraformVariable } from "cdktf";
-import { ExistingHosts, MachineAccess, MesosAgentPool, MesosMasters, OperatingSystem, ZooKeeperEnsemble } from "../../lib";
+import {
+  ClusterSecurity,
+  ExistingHosts,
+  MachineAccess,
+  MesosAgentPool,
+  MesosMasters,
+  OperatingSystem,
+  ZooKeeperEnsemble,
+} from "../../lib";
 import { emptyStack, newHosts } from "../support/stacks/hosts";
 import { scriptParts } from "../support/steps/run-step";
 import { steps } from "../support/steps/steps";
@@ -17,7 +25,11 @@ test("values that are known after apply stay text in the input of every step", (
     hosts: [{ hostname: "master", address: value }],
     access: MachineAccess.ssh({ hostCertificateAuthority: "ssh-ed25519 AAAA" }),
   });
-  const masters = new MesosMasters(stack, "Masters", { nodes, zooKeeper: new ZooKeeperEnsemble(stack, "ZooKeeper", { nodes }) });
+  const masters = new MesosMasters(stack, "Masters", {
+    nodes,
+    zooKeeper: new ZooKeeperEnsemble(stack, "ZooKeeper", { nodes }),
+    security: ClusterSecurity.open(),
+  });
   new MesosAgentPool(stack, "Agents", { masters, nodes: newHosts(stack, [2], {}, "AgentHosts"), attributes: { rack: value } });
   void masters.ready;
 
@@ -35,7 +47,11 @@ test("values that are known after apply stay text in the input of every step", (
 test("plans show the settings of drained agents as text", () => {
   const stack = emptyStack();
   const nodes = newHosts(stack, [1]);
-  const masters = new MesosMasters(stack, "Masters", { nodes, zooKeeper: new ZooKeeperEnsemble(stack, "ZooKeeper", { nodes }) });
+  const masters = new MesosMasters(stack, "Masters", {
+    nodes,
+    zooKeeper: new ZooKeeperEnsemble(stack, "ZooKeeper", { nodes }),
+    security: ClusterSecurity.open(),
+  });
   new MesosAgentPool(stack, "Agents", {
     masters,
     nodes: newHosts(stack, [2], {}, "AgentHosts"),

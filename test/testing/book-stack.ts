@@ -1,6 +1,7 @@
 import { TerraformStack } from "cdktf";
 import {
   ClusterNetwork,
+  ClusterSecurity,
   IClusterNetwork,
   MesosAgentPool,
   MesosAgentPoolProps,
@@ -25,7 +26,13 @@ export function bookStack({ zooKeeper, masters, agents }: BookSettings = {}): Te
   const members = [70, 71, 72].map((n) => ({ hostname: `centos70${n}`, privateIp: `10.10.0.${n}` }));
   const nodes = new NodeGroup(stack, "Nodes", { network, members, keyName: "ops", sshCidrs: ["10.10.8.0/24"] });
   const ensemble = new ZooKeeperEnsemble(stack, "ZooKeeper", { nodes, myIds: [70, 71, 72], ...zooKeeper });
-  const mesos = new MesosMasters(stack, "Masters", { nodes, zooKeeper: ensemble, cluster: "MesosCentOS7", ...masters });
+  const mesos = new MesosMasters(stack, "Masters", {
+    nodes,
+    zooKeeper: ensemble,
+    cluster: "MesosCentOS7",
+    security: ClusterSecurity.open(),
+    ...masters,
+  });
   new MesosAgentPool(stack, "Agents", { masters: mesos, size: 50, hostnamePrefix: "agent", ...agents });
   return stack;
 }

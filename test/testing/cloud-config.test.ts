@@ -28,7 +28,12 @@ describe.each([
   const folder = temporaryFolder();
   const stack = newStack();
   const zooKeeper = new ZooKeeperEnsemble(stack, "ZooKeeper", { network: newNetwork(stack), size: 1 });
-  const masters = new MesosMasters(stack, "Masters", { zooKeeper, size: 1, hostnamePrefix: "master" });
+  const masters = new MesosMasters(stack, "Masters", {
+    zooKeeper,
+    size: 1,
+    hostnamePrefix: "master",
+    security: ClusterSecurity.open(),
+  });
   const agents = new MesosAgentPool(stack, "Agents", { masters, size: 2 });
   const workers = new MesosAgentPool(stack, "Workers", { masters, scaling: AgentScaling.between(1, 2) });
   for (const { nodes, node } of [masters, agents, workers]) {
@@ -79,7 +84,7 @@ test.each(["- @", '- "@"', "- '@'", "- [@]", "- |-\n  @"])("a reference with YAM
 test("a launch template keeps its files in the order of their paths, because a different text would replace its machines", () => {
   const stack = newStack();
   const zooKeeper = new ZooKeeperEnsemble(stack, "ZooKeeper", { network: newNetwork(stack), size: 1 });
-  const masters = new MesosMasters(stack, "Masters", { zooKeeper, size: 1 });
+  const masters = new MesosMasters(stack, "Masters", { zooKeeper, size: 1, security: ClusterSecurity.open() });
   new MesosAgentPool(stack, "Workers", { masters, scaling: AgentScaling.between(1, 2) });
   const [template] = Object.values(Synthesized.of(stack).withTexts.resource.aws_launch_template);
   const paths = [...String(template.user_data).matchAll(/- path: ([\w/.-]+)/g)].map(([, path]) => path);

@@ -1,5 +1,5 @@
 import { TerraformStack } from "cdktf";
-import { MesosAgentPool, MesosMasters, NodeGroup, ZooKeeperEnsemble } from "../../lib";
+import { ClusterSecurity, MesosAgentPool, MesosMasters, NodeGroup, ZooKeeperEnsemble } from "../../lib";
 import { SynthesizedCluster, SynthesizedMachine } from "../../lib/testing";
 import { clusterDiagram } from "../../lib/testing/printing/cluster-diagram";
 import { newNetwork, newStack } from "../support/cluster";
@@ -12,7 +12,7 @@ test("shows a small cluster as one box", () => {
   const stack = newStack();
   const nodes = new NodeGroup(stack, "Nodes", { network: newNetwork(stack), hostnamePrefix: "mesos-master" });
   const zooKeeper = new ZooKeeperEnsemble(stack, "ZooKeeper", { nodes });
-  const masters = new MesosMasters(stack, "Masters", { nodes, zooKeeper });
+  const masters = new MesosMasters(stack, "Masters", { nodes, zooKeeper, security: ClusterSecurity.open() });
   new MesosAgentPool(stack, "Agents", { nodes, masters });
   expect(diagramOf(stack)).toEqual([
     "flowchart TB",
@@ -43,7 +43,11 @@ test("shows each pool as a box", () => {
 test("shows existing hosts, and their connections to machines in AWS", () => {
   const stack = newStack();
   const nodes = newHosts(stack, [1, 2, 3]);
-  const masters = new MesosMasters(stack, "Masters", { nodes, zooKeeper: new ZooKeeperEnsemble(stack, "ZooKeeper", { nodes }) });
+  const masters = new MesosMasters(stack, "Masters", {
+    nodes,
+    zooKeeper: new ZooKeeperEnsemble(stack, "ZooKeeper", { nodes }),
+    security: ClusterSecurity.open(),
+  });
   new MesosAgentPool(stack, "Agents", { masters, nodes: newHosts(stack, [4, 6, 7, 9], {}, "AgentHosts") });
   new MesosAgentPool(stack, "Cloud", { masters, network: newNetwork(stack), size: 2 });
   expect(diagramOf(stack)).toEqual([
@@ -82,7 +86,7 @@ test("shows ports that are open to networks outside the cluster", () => {
   const stack = newStack();
   const nodes = new NodeGroup(stack, "Nodes", { network: newNetwork(stack), keyName: "key", sshCidrs: ["192.168.0.0/24"] });
   const zooKeeper = new ZooKeeperEnsemble(stack, "ZooKeeper", { nodes });
-  new MesosMasters(stack, "Masters", { nodes, zooKeeper, operatorCidrs: ["192.168.0.0/24"] });
+  new MesosMasters(stack, "Masters", { nodes, zooKeeper, operatorCidrs: ["192.168.0.0/24"], security: ClusterSecurity.open() });
   expect(diagramOf(stack).filter((line) => line.startsWith("  x"))).toEqual([
     '  x1(["192.168.0.0/24"])',
     '  x1 -->|"22<br/>5050"| m1',

@@ -3,6 +3,7 @@ import { S3Backend, TerraformStack, Testing } from "cdktf";
 import { Platform } from "../../examples/platform/stack";
 import {
   AgentScaling,
+  ClusterSecurity,
   Duration,
   MachineAccess,
   MachineContent,
@@ -27,7 +28,7 @@ function snapshot(changes: Partial<typeof USUAL> = {}, add: (stack: TerraformSta
   const [stack, access] = [newStack(), MachineAccess.systemsManager()];
   const backup = { retention: Duration.days(days) };
   const zooKeeper = new ZooKeeperEnsemble(stack, "ZooKeeper", { network: newNetwork(stack), size: 1, backup });
-  const masters = new MesosMasters(stack, "Masters", { zooKeeper, size: 1, access });
+  const masters = new MesosMasters(stack, "Masters", { zooKeeper, size: 1, access, security: ClusterSecurity.open() });
   const { nodes } = new MesosAgentPool(stack, "Agents", { masters, size: 2, access });
   const spot = new MesosAgentPool(stack, "Spot", { masters, scaling: AgentScaling.between(1, 9), access });
   NodeRole.of(nodes).addToPolicy({ actions: [action], resources: ["*"] });

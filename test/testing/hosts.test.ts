@@ -1,5 +1,6 @@
 import { App, ref, TerraformStack, Testing, Token } from "cdktf";
 import {
+  ClusterSecurity,
   ExistingHosts,
   IMesosMasters,
   MachineAccess,
@@ -18,7 +19,7 @@ test("reads existing hosts, with their connection as resources", () => {
   const access = MachineAccess.ssh({ strictHostKeyChecking: false, user: "ops", bastion: { host: "bastion.example.internal" } });
   const nodes = newHosts(stack, [1, 2, 3], { access });
   const zooKeeper = new ZooKeeperEnsemble(stack, "ZooKeeper", { nodes });
-  new MesosMasters(stack, "Masters", { nodes, zooKeeper, cluster: "plain" });
+  new MesosMasters(stack, "Masters", { nodes, zooKeeper, cluster: "plain", security: ClusterSecurity.open() });
   const cluster = SynthesizedCluster.fromStack(stack);
   expect(cluster.table).toBe(
     [
@@ -75,7 +76,12 @@ describe("connections of existing hosts", () => {
   function mastersOn(stack: TerraformStack): MesosMasters {
     const nodes = newHosts(stack, [1, 2, 3]);
     const zooKeeper = new ZooKeeperEnsemble(stack, "ZooKeeper", { nodes });
-    return new MesosMasters(stack, "Masters", { nodes, zooKeeper, operatorCidrs: ["10.9.0.0/16"] });
+    return new MesosMasters(stack, "Masters", {
+      nodes,
+      zooKeeper,
+      operatorCidrs: ["10.9.0.0/16"],
+      security: ClusterSecurity.open(),
+    });
   }
   const among = (masters: string, zooKeeper: string) => [
     `10.9.0.0/16 -> ${masters} 5050/tcp: operators to the Mesos masters`,

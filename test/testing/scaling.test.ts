@@ -2,6 +2,7 @@ import { TerraformStack, TerraformVariable } from "cdktf";
 import {
   AgentScaling,
   Capacity,
+  ClusterSecurity,
   IClusterNetwork,
   MachineContent,
   MesosAgentPool,
@@ -21,7 +22,12 @@ const DOMAIN = { fault_domain: { region: { name: "eu" }, zone: { name: "a" } } }
 function clusterWith(props: Partial<MesosAgentPoolProps> = {}, add?: (stack: TerraformStack, pool: MesosAgentPool) => void) {
   const stack = newStack();
   const zooKeeper = new ZooKeeperEnsemble(stack, "ZooKeeper", { network: newNetwork(stack) });
-  const masters = new MesosMasters(stack, "Masters", { zooKeeper, cluster: "main", flags: { domain: DOMAIN } });
+  const masters = new MesosMasters(stack, "Masters", {
+    zooKeeper,
+    cluster: "main",
+    flags: { domain: DOMAIN },
+    security: ClusterSecurity.open(),
+  });
   const pool = new MesosAgentPool(stack, "Workers", {
     masters,
     scaling: AgentScaling.between(3, 500),

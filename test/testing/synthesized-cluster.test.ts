@@ -3,7 +3,7 @@ import { tmpdir } from "os";
 import { join } from "path";
 import { Instance } from "@cdktf/provider-aws/lib/instance";
 import { Annotations, App, Aspects, TerraformStack, Testing } from "cdktf";
-import { Duration, MesosMasters, NodePool, Size, ZooKeeperEnsemble } from "../../lib";
+import { ClusterSecurity, Duration, MesosMasters, NodePool, Size, ZooKeeperEnsemble } from "../../lib";
 import { networkContextOf } from "../../lib/network/network-context";
 import { ComponentSecurityGroup } from "../../lib/network/security-groups/component-security-group";
 import { SynthesizedCluster } from "../../lib/testing";
@@ -192,7 +192,7 @@ test("reads several stacks, and adds the stack to all paths", () => {
   const app = Testing.app();
   const [base, top] = [newStack("base", app), newStack("top", app)];
   const zooKeeper = new ZooKeeperEnsemble(base, "ZooKeeper", { network: flatNetwork(base), hostnamePrefix: "zk", size: 1 });
-  new MesosMasters(top, "Masters", { zooKeeper, size: 1, hostnamePrefix: "master" });
+  new MesosMasters(top, "Masters", { zooKeeper, size: 1, hostnamePrefix: "master", security: ClusterSecurity.open() });
   const cluster = SynthesizedCluster.fromStack(base, top);
   expect(cluster.machines.map(({ name }) => name)).toEqual(["master-1", "zk-1"]);
   expect(cluster.edges).toContain("top/Masters -> base/ZooKeeper 2181/tcp: Mesos masters to ZooKeeper");

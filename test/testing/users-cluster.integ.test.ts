@@ -1,6 +1,7 @@
 import { TerraformLocal, TerraformResource, Testing } from "cdktf";
 import {
   ArchiveBuilder,
+  ClusterSecurity,
   Duration,
   MesosCluster,
   MesosMasters,
@@ -109,6 +110,6 @@ test("shows the features that an archive of Mesos must have", () => {
   const url = "https://files.example.com/mesos.tar.gz";
   const packages = MesosPackages.archive({ url, sha256: "a".repeat(64), version: "1.11.0", javaBindings: true });
   const zooKeeper = new ZooKeeperEnsemble(stack, "ZooKeeper", { network: newNetwork(stack), size: 1 });
-  new MesosMasters(stack, "Masters", { zooKeeper, size: 1, packages });
+  new MesosMasters(stack, "Masters", { zooKeeper, size: 1, packages, security: ClusterSecurity.open() });
   expect(SynthesizedCluster.fromStack(stack).text).toContain(": must have Mesos 1.11.0, javaBindings\n");
 });

@@ -5,6 +5,7 @@ import {
   AgentScalingOptions,
   AgentSchedule,
   Capacity,
+  ClusterSecurity,
   MachineAccess,
   MarathonApplication,
   MarathonService,
@@ -29,7 +30,11 @@ const between = (schedules: AgentSchedule[], options: AgentScalingOptions = {}) 
 function pool(scaling: AgentScaling, props: object = {}) {
   const stack = newStack();
   const nodes = new NodeGroup(stack, "Nodes", { network: newNetwork(stack), size: 1, access: MachineAccess.systemsManager() });
-  const masters = new MesosMasters(stack, "Masters", { nodes, zooKeeper: new ZooKeeperEnsemble(stack, "ZooKeeper", { nodes }) });
+  const masters = new MesosMasters(stack, "Masters", {
+    nodes,
+    zooKeeper: new ZooKeeperEnsemble(stack, "ZooKeeper", { nodes }),
+    security: ClusterSecurity.open(),
+  });
   new MesosAgentPool(stack, "Workers", { masters, scaling, ...props });
   return { stack, masters };
 }

@@ -1,5 +1,6 @@
 import { TerraformStack } from "cdktf";
 import {
+  ClusterSecurity,
   MachineImage,
   MesosAgentPool,
   MesosMasters,
@@ -119,7 +120,11 @@ test.each(["c7i-flex.large", "m7i-flex.large"])(
   (instanceType) => {
     const nodes = group(instanceType);
     const stack = TerraformStack.of(nodes);
-    const masters = new MesosMasters(stack, "Masters", { nodes, zooKeeper: new ZooKeeperEnsemble(stack, "Zk", { nodes }) });
+    const masters = new MesosMasters(stack, "Masters", {
+      nodes,
+      zooKeeper: new ZooKeeperEnsemble(stack, "Zk", { nodes }),
+      security: ClusterSecurity.open(),
+    });
     new MesosAgentPool(stack, "Agents", { nodes, masters, resources: MesosResources.parse("mem:2048") });
     const [instance] = Object.values(Synthesized.of(stack).resources("aws_instance"));
     // EC2 accepts credits only for burstable types.

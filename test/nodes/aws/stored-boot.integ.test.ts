@@ -160,7 +160,7 @@ function masterWith(acls: number, options: Partial<NodeGroupProps> = {}): Terraf
   const zooKeeper = new ZooKeeperEnsemble(stack, "ZooKeeper", { nodes });
   const principals = [...Array.from({ length: acls }, (_, index) => AclEntity.some(`p${sha256(`${index}`)}`)), AclEntity.NONE];
   const runTasks = principals.map((each) => ({ principals: each, users: AclEntity.ANY }));
-  new MesosMasters(stack, "Masters", { nodes, zooKeeper, acls: { runTasks } });
+  new MesosMasters(stack, "Masters", { nodes, zooKeeper, acls: { runTasks }, security: ClusterSecurity.open() });
   return stack;
 }
 

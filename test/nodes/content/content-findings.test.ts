@@ -1,5 +1,6 @@
 import { TerraformVariable } from "cdktf";
 import {
+  ClusterSecurity,
   MachineContent,
   MachineContentProps,
   MesosAgentPool,
@@ -18,7 +19,11 @@ type Props = Omit<MachineContentProps, "nodes">;
 /** The errors and warnings of a content on a machine with ZooKeeper, a master, and an agent. */
 function findingsOf(props: Props, stack = newStack()): string[] {
   const nodes = new NodeGroup(stack, "Nodes", { network: newNetwork(stack), size: 1 });
-  const masters = new MesosMasters(stack, "Masters", { nodes, zooKeeper: new ZooKeeperEnsemble(stack, "ZooKeeper", { nodes }) });
+  const masters = new MesosMasters(stack, "Masters", {
+    nodes,
+    zooKeeper: new ZooKeeperEnsemble(stack, "ZooKeeper", { nodes }),
+    security: ClusterSecurity.open(),
+  });
   new MesosAgentPool(stack, "Agents", { nodes, masters });
   new MachineContent(stack, "Mine", { nodes, ...props });
   return findings(stack, "Mine");

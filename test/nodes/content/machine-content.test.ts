@@ -3,6 +3,7 @@ import { join } from "path";
 import { TerraformStack } from "cdktf";
 import { NodeExporter } from "../../../examples/company/node-exporter";
 import {
+  ClusterSecurity,
   INodes,
   MachineContent,
   MachineContentProps,
@@ -44,7 +45,7 @@ function cluster() {
   const stack = newStack();
   const nodes = group(stack);
   const zooKeeper = new ZooKeeperEnsemble(stack, "ZooKeeper", { nodes });
-  const masters = new MesosMasters(stack, "Masters", { nodes, zooKeeper });
+  const masters = new MesosMasters(stack, "Masters", { nodes, zooKeeper, security: ClusterSecurity.open() });
   const agents = new MesosAgentPool(stack, "Agents", { nodes, masters });
   const add = (props: Props, id = "Mine") => new MachineContent(stack, id, { nodes, ...props });
   const machine = () => SynthesizedCluster.fromStack(stack).machines[0];

@@ -1,5 +1,6 @@
 import { App, TerraformStack } from "cdktf";
 import {
+  ClusterSecurity,
   JenkinsMesos,
   MachineAccess,
   MachineDefaults,
@@ -34,7 +35,11 @@ const recordsIn = (stack: TerraformStack, path: string) =>
 test("on shared machines, all boots come before the first drain, and wait for nothing but their own instance and volumes", () => {
   const { stack, network } = withAccess();
   const nodes = new NodeGroup(stack, "Node", { network });
-  const masters = new MesosMasters(stack, "Masters", { nodes, zooKeeper: new ZooKeeperEnsemble(stack, "Zk", { nodes }) });
+  const masters = new MesosMasters(stack, "Masters", {
+    nodes,
+    zooKeeper: new ZooKeeperEnsemble(stack, "Zk", { nodes }),
+    security: ClusterSecurity.open(),
+  });
   new MesosAgentPool(stack, "Agents", { nodes, masters });
   const all = ["node-1", "node-2", "node-3"];
   expect(awaitedBoots(stack)).toMatchObject({
@@ -54,7 +59,11 @@ test("on shared machines, all boots come before the first drain, and wait for no
 test("a drain waits for the boots of the masters, even if the updates of its machines come first", () => {
   const { stack, network } = withAccess();
   const nodes = new NodeGroup(stack, "Zk", { network, size: 1 });
-  const masters = new MesosMasters(stack, "Masters", { zooKeeper: new ZooKeeperEnsemble(stack, "Ensemble", { nodes }), size: 1 });
+  const masters = new MesosMasters(stack, "Masters", {
+    zooKeeper: new ZooKeeperEnsemble(stack, "Ensemble", { nodes }),
+    size: 1,
+    security: ClusterSecurity.open(),
+  });
   new MesosAgentPool(stack, "Agents", { nodes, masters });
   expect(awaitedBoots(stack)["Zk/zk-1/rollout/drain"]).toEqual(["masters-1", "zk-1"]);
 });
@@ -62,7 +71,7 @@ test("a drain waits for the boots of the masters, even if the updates of its mac
 test("every step of a platform waits for the boots of the voters that it needs", () => {
   const { stack, network } = withAccess();
   const zooKeeper = new ZooKeeperEnsemble(stack, "Zk", { network, size: 1 });
-  const masters = new MesosMasters(stack, "Masters", { zooKeeper, size: 1 });
+  const masters = new MesosMasters(stack, "Masters", { zooKeeper, size: 1, security: ClusterSecurity.open() });
   new MesosAgentPool(stack, "Agents", { masters, size: 3 });
   new TraefikDiscovery(stack, "Traefik", { marathon: new MarathonService(stack, "Marathon", { masters }), domain: "apps" });
   new JenkinsMesos(stack, "Jenkins", {
@@ -77,7 +86,10 @@ test("every step of a platform waits for the boots of the voters that it needs",
 
 test("a pool of any size has one boot step, for its first machine", () => {
   const { stack, network } = withAccess();
-  const masters = new MesosMasters(stack, "Masters", { zooKeeper: new ZooKeeperEnsemble(stack, "Zk", { network }) });
+  const masters = new MesosMasters(stack, "Masters", {
+    zooKeeper: new ZooKeeperEnsemble(stack, "Zk", { network }),
+    security: ClusterSecurity.open(),
+  });
   new MesosAgentPool(stack, "Agents", { masters, size: 20 });
   expect(steps(stack)["Agents/Nodes/boot"].for_each).toMatch(/^\$\{\{"agents-0001" = [\w.]+\["agents-0001"\]\}\}$/);
   expect(steps(stack)["Agents/Nodes/rollout-0001/drain"].before).toContain("Agents/Nodes/boot");
@@ -93,7 +105,7 @@ test("the validation of a certificate, which can take over an hour, does not sta
   const { stack, network } = withAccess();
   const zooKeeper = new ZooKeeperEnsemble(stack, "Zk", { network, size: 1 });
   const marathon = new MarathonService(stack, "Marathon", {
-    masters: new MesosMasters(stack, "Masters", { zooKeeper, size: 1 }),
+    masters: new MesosMasters(stack, "Masters", { zooKeeper, size: 1, security: ClusterSecurity.open() }),
   });
   const publicHttps = { domainName: "apps.example.com", hostedZoneId: "Z1" };
   new TraefikDiscovery(stack, "Traefik", { marathon, size: 1, domain: "apps", publicHttps });

@@ -1,6 +1,7 @@
 import { TerraformResource, TerraformStack, TerraformVariable } from "cdktf";
 import {
   AgentScaling,
+  ClusterSecurity,
   DockerEngine,
   MachineAccess,
   MachineContent,
@@ -30,7 +31,7 @@ function cluster({ masters: ofMasters, pool, file = "a", reachesMasters = true }
     ...(reachesMasters && { access }),
   });
   const zooKeeper = new ZooKeeperEnsemble(stack, "ZooKeeper", { nodes });
-  const masters = new MesosMasters(stack, "Masters", { nodes, zooKeeper, ...ofMasters });
+  const masters = new MesosMasters(stack, "Masters", { nodes, zooKeeper, security: ClusterSecurity.open(), ...ofMasters });
   const agents = new MesosAgentPool(stack, "Agents", { masters, access, size: 2, ...pool });
   new MachineContent(stack, "Content", { nodes: agents.nodes, before: [agents], files: [{ path: "/etc/table", content: file }] });
   return stack;

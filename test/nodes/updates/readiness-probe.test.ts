@@ -1,5 +1,6 @@
 import { TerraformStack, Testing } from "cdktf";
 import {
+  ClusterSecurity,
   Duration,
   IMesosMasters,
   JenkinsMesos,
@@ -30,7 +31,7 @@ function onHosts() {
   const stack = emptyStack();
   const nodes = newHosts(stack, [1, 2, 3], {}, "MasterHosts");
   const zooKeeper = new ZooKeeperEnsemble(stack, "ZooKeeper", { nodes });
-  const masters = new MesosMasters(stack, "Masters", { nodes, zooKeeper });
+  const masters = new MesosMasters(stack, "Masters", { nodes, zooKeeper, security: ClusterSecurity.open() });
   const agents = new MesosAgentPool(stack, "Agents", { nodes: newHosts(stack, [4, 5], {}, "AgentHosts"), masters });
   return { stack, zooKeeper, masters, agents };
 }
@@ -40,7 +41,7 @@ function onInstances(mastersProps: object = {}, agentsProps: object = {}) {
   const stack = newStack();
   const network = newNetwork(stack);
   const zooKeeper = new ZooKeeperEnsemble(stack, "ZooKeeper", { network, ...mastersProps });
-  const masters = new MesosMasters(stack, "Masters", { zooKeeper, ...mastersProps });
+  const masters = new MesosMasters(stack, "Masters", { zooKeeper, security: ClusterSecurity.open(), ...mastersProps });
   const agents = new MesosAgentPool(stack, "Agents", { masters, size: 30, ...agentsProps });
   return { stack, network, zooKeeper, masters, agents };
 }
@@ -196,7 +197,7 @@ test("refers only to resources of its own stack", () => {
   const app = Testing.app();
   const [first, second] = ["first", "second"].map((id) => newStack(id, app));
   const zooKeeper = new ZooKeeperEnsemble(first, "ZooKeeper", { network: newNetwork(first) });
-  const masters = new MesosMasters(first, "Masters", { zooKeeper, access });
+  const masters = new MesosMasters(first, "Masters", { zooKeeper, access, security: ClusterSecurity.open() });
   const agents = new MesosAgentPool(second, "Agents", { masters });
   expect(agents.ready).toBeDefined();
   [first, second].forEach((stack) => stack.prepareStack());

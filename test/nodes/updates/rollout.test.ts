@@ -1,6 +1,7 @@
 import { TerraformStack } from "cdktf";
 import {
   ClusterNetwork,
+  ClusterSecurity,
   Duration,
   MachineAccess,
   MachineImage,
@@ -26,7 +27,7 @@ function cluster(pool: Partial<MesosAgentPoolProps> = {}, clientPort = 2181): Te
   const stack = newStack();
   const network = newNetwork(stack);
   const zooKeeper = new ZooKeeperEnsemble(stack, "Zk", { network, ...machines, clientPort });
-  const masters = new MesosMasters(stack, "Masters", { zooKeeper, ...machines });
+  const masters = new MesosMasters(stack, "Masters", { zooKeeper, security: ClusterSecurity.open(), ...machines });
   new MesosAgentPool(stack, "Agents", { masters, ...machines, size: 5, ...pool });
   return stack;
 }
@@ -79,7 +80,11 @@ describe("a leader", () => {
   test("keeps its place if its machine has an agent, which only the first round drains", () => {
     const stack = emptyStack();
     const nodes = newHosts(stack, [1, 2, 3]);
-    const masters = new MesosMasters(stack, "Masters", { nodes, zooKeeper: new ZooKeeperEnsemble(stack, "Zk", { nodes }) });
+    const masters = new MesosMasters(stack, "Masters", {
+      nodes,
+      zooKeeper: new ZooKeeperEnsemble(stack, "Zk", { nodes }),
+      security: ClusterSecurity.open(),
+    });
     new MesosAgentPool(stack, "Agents", { masters, nodes });
     expect(deferring(steps(stack))).toEqual([]);
   });
@@ -112,7 +117,7 @@ test("Systems Manager does not stop scripts that can still wait", () => {
     const stack = newStack();
     const network = newNetwork(stack);
     const zooKeeper = new ZooKeeperEnsemble(stack, "Zk", { network, ...machines, access });
-    const masters = new MesosMasters(stack, "Masters", { zooKeeper, ...machines, access });
+    const masters = new MesosMasters(stack, "Masters", { zooKeeper, security: ClusterSecurity.open(), ...machines, access });
     new MesosAgentPool(stack, "Agents", { masters, ...machines, access, ...props });
     new NullResource(stack, "After", { dependsOn: [masters.ready] });
     const all = steps(stack) as unknown as Record<
@@ -225,6 +230,7 @@ describe("a pool", () => {
     const network: ClusterNetwork = newNetwork(stack);
     const masters = new MesosMasters(stack, "Masters", {
       zooKeeper: new ZooKeeperEnsemble(stack, "Zk", { network, ...machines }),
+      security: ClusterSecurity.open(),
       ...machines,
     });
     const nodes = new NodePool(stack, "Pool", { network, ...machines, size: 2 });

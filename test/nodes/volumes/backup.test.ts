@@ -3,6 +3,7 @@ import { Testing } from "cdktf";
 import {
   AgentScaling,
   BackupProps,
+  ClusterSecurity,
   DefaultSetting,
   Duration,
   MachineContent,
@@ -27,7 +28,7 @@ function cluster(backup?: BackupProps): Synthesized {
   const stack = newStack();
   new MachineDefaults(stack, "Defaults", { backup });
   const zooKeeper = new ZooKeeperEnsemble(stack, "ZooKeeper", { network: newNetwork(stack), size: 1 });
-  const masters = new MesosMasters(stack, "Masters", { zooKeeper, size: 1 });
+  const masters = new MesosMasters(stack, "Masters", { zooKeeper, size: 1, security: ClusterSecurity.open() });
   new MesosAgentPool(stack, "Agents", { masters, size: 2 });
   return Synthesized.of(stack);
 }
@@ -93,7 +94,10 @@ describe("backup", () => {
   test("covers the work directory and the mount disks of agents with includeAgents, and refuses a pool with scaling", () => {
     const stack = newStack();
     const zooKeeper = new ZooKeeperEnsemble(stack, "ZooKeeper", { network: newNetwork(stack), size: 1 });
-    const common = { masters: new MesosMasters(stack, "Masters", { zooKeeper, size: 1 }), backup: { includeAgents: true } };
+    const common = {
+      masters: new MesosMasters(stack, "Masters", { zooKeeper, size: 1, security: ClusterSecurity.open() }),
+      backup: { includeAgents: true },
+    };
     const { nodes } = new MesosAgentPool(stack, "Agents", {
       ...common,
       mountDisks: [{ deviceName: "/dev/sdp", mountPoint: "/mnt/p" }],
@@ -166,7 +170,7 @@ describe("snapshotIds", () => {
   test("is an error for a pool", () => {
     const stack = newStack();
     const zooKeeper = new ZooKeeperEnsemble(stack, "ZooKeeper", { network: newNetwork(stack) });
-    const masters = new MesosMasters(stack, "Masters", { zooKeeper });
+    const masters = new MesosMasters(stack, "Masters", { zooKeeper, security: ClusterSecurity.open() });
     const workDirVolume = { snapshotIds: { "agents-0001": ID } };
     expect(() => new MesosAgentPool(stack, "Agents", { masters, size: 1, workDirVolume })).toThrow(
       "snapshotIds is not available for a pool",

@@ -1,5 +1,5 @@
 import { Testing } from "cdktf";
-import { MesosMasters, ZooKeeperEnsemble, ZooKeeperEnsembleProps } from "../../../lib";
+import { ClusterSecurity, MesosMasters, ZooKeeperEnsemble, ZooKeeperEnsembleProps } from "../../../lib";
 import { newNetwork, newStack } from "../../support/cluster";
 
 /** The conditions on the records of the members, without the hashes in their addresses. `test/e2e/terraform/volumes/lost-quorum` evaluates them. */
@@ -7,7 +7,7 @@ function conditions(props: Partial<ZooKeeperEnsembleProps>): string[] {
   const stack = newStack();
   const network = newNetwork(stack);
   const zooKeeper = new ZooKeeperEnsemble(stack, "Zk", { network, hostnamePrefix: "zk", ...props });
-  new MesosMasters(stack, "Masters", { network, zooKeeper, size: 1 });
+  new MesosMasters(stack, "Masters", { network, zooKeeper, size: 1, security: ClusterSecurity.open() });
   type Block = { lifecycle?: { precondition: Array<{ condition: string }> } };
   return Object.values<Block>(JSON.parse(Testing.synth(stack)).resource.aws_ssm_parameter)
     .flatMap(({ lifecycle }) => lifecycle?.precondition ?? [])
