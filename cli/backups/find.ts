@@ -1,4 +1,5 @@
 import { AwsCli } from "../aws/aws-cli";
+import { RESTORE_BACKUP } from "../cluster/fixes";
 import { listSnapshots, Snapshot, timeText, UNTAGGED } from "../cluster/snapshots";
 import { Failure } from "../failure";
 import { literal } from "../stacks/stacks";
@@ -145,7 +146,7 @@ function noSnapshotsFailure(notFound: string, deployed: readonly string[]): Fail
   }
   const other = "To restore a different cluster's data, set --from to its domain";
   return deployed.every((cluster) => cluster === UNTAGGED)
-    ? new Failure("no backup has run yet, because the deployed cluster has no `backup`", `set it, and deploy the stack. ${other}`)
+    ? new Failure("no backup has run yet, because the deployed cluster has no `backup`", `${RESTORE_BACKUP}. ${other}`)
     : new Failure(
         "no backup has run yet, or the first one is not complete",
         `wait until \`status\` shows a last backup. ${other}`,

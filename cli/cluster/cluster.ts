@@ -8,6 +8,7 @@ import { cdkCommand, COMMAND } from "../launcher";
 import { manifestsOf, repeatedStepsOf } from "../stacks/manifests";
 import { DEFAULT_OUTPUT, Stack, StackJson, StackOptions, stackReader } from "../stacks/stacks";
 import { ClusterMachine } from "./cluster-machine";
+import { RESTORE_ACCESS } from "./fixes";
 import { Change, followsReplacement, isBootStep, isTainted, Plan, resourceOf } from "./plan";
 import { ScalingPool } from "./scaling-pool";
 import { State, withReferences } from "./state";
@@ -164,10 +165,7 @@ export class Cluster {
   /** Throws an error if commands can reach none of the fixed machines, and no machine of a pool either. */
   public requireAccess(): void {
     if (this.nodes.length > 0 && this.allNodes.every(({ access }) => access === undefined)) {
-      throw new Failure(
-        `the machines of ${this.stacks.map(({ name }) => name).join(", ")} have no \`access\``,
-        "set it to MachineAccess.systemsManager() or MachineAccess.ssh(), and deploy the stack",
-      );
+      throw new Failure(`the machines of ${this.stacks.map(({ name }) => name).join(", ")} have no \`access\``, RESTORE_ACCESS);
     }
   }
 }

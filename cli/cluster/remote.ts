@@ -12,6 +12,7 @@ import { AWS } from "../launcher";
 import { ProcessResult, TimedOut, tryProcess, withFolder } from "../subprocess/subprocess";
 import { namedIfSlow } from "../terminal/progress";
 import { ClusterMachine } from "./cluster-machine";
+import { RESTORE_ACCESS } from "./fixes";
 import { withLongOutput } from "./long-output";
 import { followPickup } from "./pickup-times";
 import { runOverSsh, sshCommand } from "./ssh";
@@ -75,10 +76,7 @@ export async function runScript(machine: ClusterMachine, script: string, options
 
 export function accessOf({ nodes: { access, path } }: ClusterMachine): AccessManifest {
   if (access === undefined) {
-    throw new Failure(
-      `${path} has no \`access\``,
-      "set it to MachineAccess.systemsManager() or MachineAccess.ssh(), and deploy the stack",
-    );
+    throw new Failure(`${path} has no \`access\``, RESTORE_ACCESS);
   }
   return access;
 }

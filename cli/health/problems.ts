@@ -2,6 +2,7 @@ import type { FrameworkManifest } from "../../lib/contracts/manifests/operations
 import { teamOf } from "../../lib/contracts/manifests/teams";
 import { CHECK_CREDENTIALS } from "../aws/aws-cli";
 import { ClusterMachine } from "../cluster/cluster-machine";
+import { RESTORE_ACCESS } from "../cluster/fixes";
 import { namesOf } from "../cluster/names";
 import { awsCommand, connectionTest, MachineBusy, NoCredentials } from "../cluster/remote";
 import { PoolMember } from "../cluster/scaling-pool";
@@ -302,7 +303,7 @@ function serviceProblems(health: ClusterHealth): Problem[] {
   const log = (from: ClusterMachine, service: string) => () => inShell(`sudo journalctl -u ${service}`)([from]);
   const unanswered = (name: string, service: string, { nodes, from }: Answer<unknown>, { error }: NoAnswer) => {
     if (nodes.access === undefined) {
-      return [warning(`${name} on ${nodes.path}`, `not checked: ${error.message}`, () => "set `access`, and deploy the stack")];
+      return [warning(`${name} on ${nodes.path}`, `not checked: ${error.message}`, () => RESTORE_ACCESS)];
     }
     // Without a healthy machine, the machines have their own problems.
     return from === undefined ? [] : [failed(`${name} on ${nodes.path}`, `no answer: ${error.message}`, log(from, service))];

@@ -42,7 +42,7 @@ export function firstProgress(
   if (unreachable !== undefined) {
     throw new Failure(
       `[${move.path}] new machines need \`access\`, and ${unreachable.path} has none`,
-      "set it, or add them after the move",
+      "remove DefaultSetting.ACCESS from `ignoreDefaults`, or add them after the move",
     );
   }
 

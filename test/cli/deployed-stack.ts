@@ -1,6 +1,8 @@
 import { TerraformStack } from "cdktf";
 import {
   AgentScaling,
+  ClusterSecurity,
+  DefaultSetting,
   MachineAccess,
   MachineImage,
   MachineOptions,
@@ -22,15 +24,23 @@ export interface DeployedProps extends MachineOptions {
   readonly agentsIn?: (stack: TerraformStack) => TerraformStack;
 }
 
+/** Machines with SSH. They get `backup` only if a test sets it, and `access: undefined` means none. */
+export const MACHINES = {
+  access: MachineAccess.ssh({ strictHostKeyChecking: false }),
+  image: MachineImage.ami("ami-1"),
+  ignoreDefaults: [DefaultSetting.ACCESS, DefaultSetting.BACKUP],
+};
+
 /** Three machines with ZooKeeper, masters, and Marathon, and four agents. */
 export const deployed =
   ({ nodes: size = 3, masters: ofMasters, agents, agentsIn = (same) => same, ...options }: DeployedProps = {}) =>
   (stack: TerraformStack): void => {
-    const machines = { access: MachineAccess.ssh(), image: MachineImage.ami("ami-1"), ...options };
+    const machines = { ...MACHINES, ...options };
     const nodes = new NodeGroup(stack, "Node", { network: newNetwork(stack), size, ...machines });
     const masters = new MesosMasters(stack, "Masters", {
       nodes,
       zooKeeper: new ZooKeeperEnsemble(stack, "ZooKeeper", { nodes }),
+      security: ClusterSecurity.open(),
       ...ofMasters,
     });
     new MarathonService(stack, "Marathon", { masters });
@@ -40,9 +50,12 @@ export const deployed =
 
 /** Three machines with ZooKeeper, masters, and Marathon. */
 export function withoutAgents(stack: TerraformStack): MesosMasters {
-  const machines = { access: MachineAccess.ssh(), image: MachineImage.ami("ami-1") };
-  const nodes = new NodeGroup(stack, "Node", { network: newNetwork(stack), size: 3, ...machines });
-  const masters = new MesosMasters(stack, "Masters", { nodes, zooKeeper: new ZooKeeperEnsemble(stack, "ZooKeeper", { nodes }) });
+  const nodes = new NodeGroup(stack, "Node", { network: newNetwork(stack), size: 3, ...MACHINES });
+  const masters = new MesosMasters(stack, "Masters", {
+    nodes,
+    zooKeeper: new ZooKeeperEnsemble(stack, "ZooKeeper", { nodes }),
+    security: ClusterSecurity.open(),
+  });
   new MarathonService(stack, "Marathon", { masters });
   return masters;
 }
@@ -52,8 +65,7 @@ export function addWorkers(masters: MesosMasters, props: Partial<MesosAgentPoolP
   return new MesosAgentPool(TerraformStack.of(masters), "Workers", {
     masters,
     scaling: AgentScaling.between(3, 20),
-    access: MachineAccess.ssh(),
-    image: MachineImage.ami("ami-1"),
+    ...MACHINES,
     ...props,
   });
 }

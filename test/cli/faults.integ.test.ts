@@ -261,7 +261,7 @@ describe("in a hardened cluster", () => {
 
   beforeAll(async () => {
     const deployed = cluster.deploy((stack) => {
-      const options = { access: MachineAccess.ssh(), image: MachineImage.ami("ami-1") };
+      const options = { access: MachineAccess.ssh({ strictHostKeyChecking: false }), image: MachineImage.ami("ami-1") };
       const zooKeeper = new ZooKeeperEnsemble(stack, "Zk", { network: newNetwork(stack), ...options });
       const security = ClusterSecurity.closed({ parameters: "/c" });
       const masters = new MesosMasters(stack, "Masters", { zooKeeper, nodes: zooKeeper.nodes, security });

@@ -1,5 +1,6 @@
 import { departedAmong, membersIn } from "../../cluster/auto-scaling";
 import { ClusterMachine } from "../../cluster/cluster-machine";
+import { RESTORE_ACCESS } from "../../cluster/fixes";
 import { runScript } from "../../cluster/remote";
 import { PoolMember } from "../../cluster/scaling-pool";
 import { CONNECTIONS, isSkipped } from "../../cluster/update-script";
@@ -72,7 +73,7 @@ export async function compareMachines(health: ClusterHealth): Promise<MachineFin
 function checkComparable(health: ClusterHealth, machine: ClusterMachine): void {
   const { access, path, stack } = machine.nodes;
   if (access === undefined) {
-    throw new Failure(`${path} has no \`access\``, "set it to MachineAccess.systemsManager() or MachineAccess.ssh()");
+    throw new Failure(`${path} has no \`access\``, RESTORE_ACCESS);
   }
   if (health.isOff(machine) && health.powerOf(machine) !== "standby") {
     throw new Failure(`its instance is ${health.powerOf(machine)}`, `run ${health.cluster.command("status")}`);

@@ -3,6 +3,7 @@ import { scriptFor } from "../../../lib/contracts/programs/program-call";
 import { hasReleaseCommand } from "../../../lib/contracts/programs/release-command";
 import type { JsonObject } from "../../../lib/workloads/definitions/definition-catalogue";
 import { ClusterMachine } from "../../cluster/cluster-machine";
+import { RESTORE_ACCESS } from "../../cluster/fixes";
 import { clientOn, onAnyMachine } from "../../cluster/frameworks";
 import { runProgram, runScript, systemOf } from "../../cluster/remote";
 import { Failure, TRY_AGAIN } from "../../failure";
@@ -45,7 +46,7 @@ function machinesOf(health: ClusterHealth, { nodes, name }: Service): ClusterMac
   const machines = nodes.machines.filter((machine) => health.runs(machine, name));
   if (machines.length === 0) {
     throw nodes.access === undefined
-      ? new Failure("its machines have no `access`", "set it to MachineAccess.systemsManager() or MachineAccess.ssh()")
+      ? new Failure("its machines have no `access`", RESTORE_ACCESS)
       : new Failure("it is healthy on no machine", `run ${health.cluster.command("status")}`);
   }
   return machines;

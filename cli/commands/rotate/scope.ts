@@ -2,6 +2,7 @@ import { basename } from "node:path";
 import { awsOf, checkedLocation } from "../../aws/account";
 import { checkLocation } from "../../aws/location";
 import { Cluster } from "../../cluster/cluster";
+import { RESTORE_ACCESS } from "../../cluster/fixes";
 import { namesOf } from "../../cluster/names";
 import { Failure } from "../../failure";
 import { ClusterHealth } from "../../health/cluster-health";
@@ -80,7 +81,7 @@ export async function checkPools(cluster: Cluster): Promise<void> {
   if (withoutAccess.length > 0) {
     throw new Failure(
       `the running machines of ${shortList(withoutAccess.map(({ nodes }) => nodes.path))} cannot get new secrets without \`access\``,
-      "set it to MachineAccess.systemsManager() or MachineAccess.ssh(), and deploy the stack",
+      RESTORE_ACCESS,
     );
   }
   for (const stack of new Set(pools.map(({ nodes }) => nodes.stack))) {

@@ -1,6 +1,7 @@
 import { byLocation, callAws, creationTimes, IDS_PER_CALL } from "../../aws/instances";
 import { Cluster } from "../../cluster/cluster";
 import { ClusterMachine } from "../../cluster/cluster-machine";
+import { RESTORE_BACKUP } from "../../cluster/fixes";
 import { awsCommand } from "../../cluster/remote";
 import { SnapshotJson, tagsOf } from "../../cluster/snapshots";
 import { unfinishedRestores } from "../../cluster/unfinished-restores";
@@ -90,7 +91,7 @@ export async function lastBackup(cluster: Cluster): Promise<{ time?: Date; isUnk
   const problems = machines.flatMap((machine) => {
     const { backup } = machine.nodes;
     if (backup === undefined) {
-      return warning(machine, "no scheduled backup", () => "set `backup` on the machines, and deploy the stack");
+      return warning(machine, "no scheduled backup", () => RESTORE_BACKUP);
     }
     // AWS starts a snapshot within an hour of its time, and then needs time to complete it.
     const hours = backup.intervalHours + 2;

@@ -75,13 +75,14 @@ export class Platform extends TerraformStack {
     Aspects.of(this).add({ visit: (construct) => this.markBeforeTagging(construct) });
   }
 
-  /** The first deployment has the defaults. Each further option is the edit of a later check. */
+  /** The first deployment has the defaults, except that the last check can destroy it. Each further option is the edit of a later check. */
   private createCluster(): mesos.MesosCluster {
     const { run, account, region, zones, ...edits } = this.settings;
     const { zooKeeperSnapshots, masterSnapshots, maxCompletedFrameworks } = edits;
 
     return new mesos.MesosCluster(this, "Cluster", {
       name: run,
+      deletionProtection: false,
       // This topic does not exist, so nobody is notified.
       alarmActions: [`arn:aws:sns:${region}:${account}:${run}`],
       ...(edits.hasWeightedRecords ? this.sharedNetwork() : { availabilityZones: zones }),

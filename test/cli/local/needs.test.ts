@@ -31,6 +31,7 @@ const platform = synthesized((stack) => {
   const masters = new mesos.MesosMasters(stack, "Masters", {
     nodes,
     zooKeeper: new mesos.ZooKeeperEnsemble(stack, "ZK", { nodes }),
+    security: mesos.ClusterSecurity.open(),
   });
   new mesos.MesosAgentPool(stack, "Agents", { masters, size: 100, operatingSystem: mesos.OperatingSystem.DEBIAN_12 });
   const marathon = new mesos.MarathonService(stack, "Marathon", { masters });
@@ -146,7 +147,7 @@ describe("on an Arm computer", () => {
   const cluster = (options: mesos.MachineOptions = {}) =>
     synthesized((stack) => {
       const zooKeeper = new mesos.ZooKeeperEnsemble(stack, "ZK", { network: newNetwork(stack), size: 1, ...options });
-      new mesos.MesosMasters(stack, "Masters", { zooKeeper, size: 1, ...options });
+      new mesos.MesosMasters(stack, "Masters", { zooKeeper, size: 1, security: mesos.ClusterSecurity.open(), ...options });
     });
 
   test("the first error for Marathon names its libmesos, and no instance type", () => {

@@ -39,7 +39,7 @@ new AwsProvider(stack, "aws", { region: "eu-west-1" });
 new mesos.MachineDefaults(stack, "Defaults", { access: mesos.MachineAccess.systemsManager() });
 const network = new mesos.ClusterNetwork(stack, "Network", { cidrBlock: "10.20.0.0/16", availabilityZones: ["eu-west-1a"], domainName: "a.internal" });
 const zooKeeper = new mesos.ZooKeeperEnsemble(stack, "ZooKeeper", { network, size: 1 });
-const masters = new mesos.MesosMasters(stack, "Masters", { zooKeeper, size: 1 });
+const masters = new mesos.MesosMasters(stack, "Masters", { zooKeeper, size: 1, security: mesos.ClusterSecurity.open() });
 new mesos.MesosAgentPool(stack, "Agents", { masters, size: 1 });
 new mesos.MesosRoleWeight(stack, "Weight", { masters, role: "dev", weight: 2 });
 app.synth();

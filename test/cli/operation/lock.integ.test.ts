@@ -1,6 +1,14 @@
 import type { Status } from "../../../cli/commands/status/status";
 import type { OperationRecord } from "../../../cli/operation/record";
-import { AgentScaling, MachineAccess, MesosAgentPool, MesosMasters, ZooKeeperEnsemble } from "../../../lib";
+import {
+  AgentScaling,
+  ClusterSecurity,
+  DefaultSetting,
+  MachineAccess,
+  MesosAgentPool,
+  MesosMasters,
+  ZooKeeperEnsemble,
+} from "../../../lib";
 import { FakeCluster } from "../../fakes/operations/fake-cluster";
 import { newNetwork } from "../../support/cluster";
 import { deployed } from "../deployed-stack";
@@ -290,10 +298,11 @@ describe("in other layouts", () => {
 
   test("masters and a ZooKeeper on different machines share one lock", async () => {
     cluster.deploy((stack) => {
-      const access = MachineAccess.ssh();
+      const access = MachineAccess.ssh({ strictHostKeyChecking: false });
       new MesosMasters(stack, "Masters", {
         zooKeeper: new ZooKeeperEnsemble(stack, "Zk", { network: newNetwork(stack), access }),
         access,
+        security: ClusterSecurity.open(),
       });
     });
     const masters = cluster.machines.filter(({ checks }) => checks.some(({ kind }) => kind === "mesos-master"));
@@ -304,11 +313,18 @@ describe("in other layouts", () => {
   });
 
   test("without access to a voter, a file has the record", async () => {
+    const ignoreDefaults = [DefaultSetting.ACCESS];
     cluster.deploy((stack) => {
       const masters = new MesosMasters(stack, "Masters", {
-        zooKeeper: new ZooKeeperEnsemble(stack, "Zk", { network: newNetwork(stack) }),
+        zooKeeper: new ZooKeeperEnsemble(stack, "Zk", { network: newNetwork(stack), ignoreDefaults }),
+        ignoreDefaults,
+        security: ClusterSecurity.open(),
       });
-      new MesosAgentPool(stack, "Workers", { masters, scaling: AgentScaling.between(2, 3), access: MachineAccess.ssh() });
+      new MesosAgentPool(stack, "Workers", {
+        masters,
+        scaling: AgentScaling.between(2, 3),
+        access: MachineAccess.ssh({ strictHostKeyChecking: false }),
+      });
     });
     await killAfter(cluster, "terminate ip-10-0-1-1", "replace ip-10-0-1-1");
     cluster.onPause = () => cluster.group.advance();

@@ -8,13 +8,13 @@ let cluster: FakeCluster;
 beforeAll(async () => {
   cluster = await FakeCluster.start();
   cluster.deploy((stack) => {
-    const machines = { access: lib.MachineAccess.ssh(), image: lib.MachineImage.ami("ami-1") };
+    const machines = { access: lib.MachineAccess.ssh({ strictHostKeyChecking: false }), image: lib.MachineImage.ami("ami-1") };
     const network = newNetwork(stack);
     const zk = new lib.NodeGroup(stack, "Zk", { network, size: 3, ...machines });
     const zooKeeper = new lib.ZooKeeperEnsemble(stack, "ZooKeeper", { nodes: zk });
     const main = newStack("main", App.of(stack));
     const nodes = new lib.NodeGroup(main, "Node", { network, size: 3, ...machines });
-    const masters = new lib.MesosMasters(main, "Masters", { nodes, zooKeeper });
+    const masters = new lib.MesosMasters(main, "Masters", { nodes, zooKeeper, security: lib.ClusterSecurity.open() });
     const marathon = new lib.MarathonService(main, "Marathon", { masters });
     new lib.MesosAgentPool(main, "Agents", { masters, size: 4, ...machines, docker: lib.DockerEngine.distribution() });
     new lib.TraefikDiscovery(newStack("edge", App.of(stack)), "Traefik", { marathon, ...machines });

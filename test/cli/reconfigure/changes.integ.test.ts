@@ -6,7 +6,15 @@ import { changeOf, VoterChange } from "../../../cli/commands/reconfigure/changes
 import { manifestsOf } from "../../../cli/stacks/manifests";
 import { Stack } from "../../../cli/stacks/stacks";
 import { stagesTo } from "../../../cli/voters/steps";
-import { MachineAccess, MesosAgentPool, MesosMasters, NodeGroup, SynthesizedCluster, ZooKeeperEnsemble } from "../../../lib";
+import {
+  ClusterSecurity,
+  MachineAccess,
+  MesosAgentPool,
+  MesosMasters,
+  NodeGroup,
+  SynthesizedCluster,
+  ZooKeeperEnsemble,
+} from "../../../lib";
 import { DESCRIPTION_KEY } from "../../../lib/contracts/stack/description-key";
 import { Stage, Stages, STAGES_CONTEXT } from "../../../lib/contracts/voters/stages";
 import { newNetwork, newStack } from "../../support/cluster";
@@ -30,7 +38,10 @@ function synthesized({ numbers, myIds, hasMasters = true, leaving, stages, versi
   const packages = version === undefined ? undefined : zooKeeperArchive(version);
   const zooKeeper = new ZooKeeperEnsemble(stack, "ZooKeeper", { nodes, myIds, leaving, packages, allowEvenSize: true });
   if (hasMasters) {
-    new MesosAgentPool(stack, "Agents", { masters: new MesosMasters(stack, "Masters", { nodes, zooKeeper }), size: 1 });
+    new MesosAgentPool(stack, "Agents", {
+      masters: new MesosMasters(stack, "Masters", { nodes, zooKeeper, security: ClusterSecurity.open() }),
+      size: 1,
+    });
   }
   const json: Stack["json"] = JSON.parse(Testing.synth(stack));
   const parameters = Object.entries(json.resource?.aws_ssm_parameter ?? {});

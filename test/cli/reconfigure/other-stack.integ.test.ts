@@ -14,7 +14,7 @@ test("`reconfigure workers` does not end the unfinished resize of the stack meso
       deployed()(stack);
       const workers = newStack("workers", App.of(stack));
       const { network } = stack.node.findChild("Node") as NodeGroup;
-      const machines = { access: MachineAccess.ssh(), image: MachineImage.ami("ami-1") };
+      const machines = { access: MachineAccess.ssh({ strictHostKeyChecking: false }), image: MachineImage.ami("ami-1") };
       const nodes = new NodeGroup(workers, "Db", { network, size: 1, ...machines });
       new MesosAgentPool(workers, "DbAgents", { masters: stack.node.findChild("Masters") as MesosMasters, nodes });
     });

@@ -9,7 +9,7 @@ import { deployed, DeployedProps } from "../deployed-stack";
 
 const NEW_IMAGE = { image: MachineImage.ami("ami-2") };
 /** Waits end after their second reading. */
-const IMPATIENT = { access: MachineAccess.ssh({ healthTimeout: Duration.seconds(1) }) };
+const IMPATIENT = { access: MachineAccess.ssh({ strictHostKeyChecking: false, healthTimeout: Duration.seconds(1) }) };
 
 let cluster: FakeCluster;
 
@@ -316,7 +316,7 @@ describe("health", () => {
   });
 
   test("verifies a new machine with the host keys on its console, and prints them", async () => {
-    deploy({ access: MachineAccess.ssh({ hostKeys: { "node-2": "ssh-ed25519 AAAAold" } }) });
+    deploy({ access: MachineAccess.ssh({ strictHostKeyChecking: false, hostKeys: { "node-2": "ssh-ed25519 AAAAold" } }) });
     expect(await replace("node-2")).toContain('into `hostKeys`, and deploy mesos:\n  "node-2": "ssh-ed25519 AAAAnew",');
     expect(cluster.sshConfigurations.get("node-2")).toMatch(/^\* ssh-ed25519 AAAAnew\n[^]*^StrictHostKeyChecking yes/m);
     expect(changes()).toEqual(["replace node-2"]);

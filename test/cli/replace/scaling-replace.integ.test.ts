@@ -4,7 +4,10 @@ import { change, tainted } from "../../fakes/operations/fake-terraform";
 import { withWorkers } from "../deployed-stack";
 
 /** Waits end after their second reading. */
-const IMPATIENT = { access: MachineAccess.ssh({ healthTimeout: Duration.seconds(1) }), maxGracePeriod: Duration.seconds(1) };
+const IMPATIENT = {
+  access: MachineAccess.ssh({ strictHostKeyChecking: false, healthTimeout: Duration.seconds(1) }),
+  maxGracePeriod: Duration.seconds(1),
+};
 
 let cluster: FakeCluster;
 

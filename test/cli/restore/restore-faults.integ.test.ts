@@ -10,7 +10,11 @@ let cluster: FakeCluster;
 
 beforeAll(async () => {
   cluster = await FakeCluster.start();
-  const machines = { access: MachineAccess.ssh(), image: MachineImage.ami("ami-1"), hostnamePrefix: "zk" };
+  const machines = {
+    access: MachineAccess.ssh({ strictHostKeyChecking: false }),
+    image: MachineImage.ami("ami-1"),
+    hostnamePrefix: "zk",
+  };
   cluster.deploy(
     (stack) => new ZooKeeperEnsemble(stack, "Zk", { network: newNetwork(stack), ...machines, dataVolume: { snapshotIds } }),
   );

@@ -1,4 +1,13 @@
-import { JenkinsMesos, MachineAccess, MachineImage, MesosMasters, NodeGroup, Secret, ZooKeeperEnsemble } from "../../../lib";
+import {
+  ClusterSecurity,
+  JenkinsMesos,
+  MachineAccess,
+  MachineImage,
+  MesosMasters,
+  NodeGroup,
+  Secret,
+  ZooKeeperEnsemble,
+} from "../../../lib";
 import { FakeCluster } from "../../fakes/operations/fake-cluster";
 import { STATE_METADATA } from "../../fakes/operations/fake-terraform";
 import { FakeVolumes } from "../../fakes/operations/fake-volumes";
@@ -265,7 +274,7 @@ test("five voters get no step that starts survivors beside empty members", async
   expect(await stepsOf(cluster)).toEqual([expect.stringMatching(/--survivor NAME`. NAME is the one of node-1, node-2 /), WAIT]);
 });
 
-const machines = { access: MachineAccess.ssh(), image: MachineImage.ami("ami-1"), backup: {} };
+const machines = { access: MachineAccess.ssh({ strictHostKeyChecking: false }), image: MachineImage.ami("ami-1"), backup: {} };
 
 test("--empty leaves out an ensemble that has a backup", async () => {
   deploy((stack) => {
@@ -285,7 +294,11 @@ test("--empty leaves out an ensemble that has a backup", async () => {
 test("the lost volume of Jenkins is listed with the command that finds its backup", async () => {
   deploy((stack) => {
     const nodes = new NodeGroup(stack, "Node", { network: newNetwork(stack), size: 1, ...machines });
-    const masters = new MesosMasters(stack, "Masters", { nodes, zooKeeper: new ZooKeeperEnsemble(stack, "Zk", { nodes }) });
+    const masters = new MesosMasters(stack, "Masters", {
+      nodes,
+      zooKeeper: new ZooKeeperEnsemble(stack, "Zk", { nodes }),
+      security: ClusterSecurity.open(),
+    });
     const administrator = { password: Secret.fromParameter("/jenkins") };
     new JenkinsMesos(stack, "Jenkins", { masters, nodes, administrator, agentTemplates: [{ label: "mesos" }], httpPort: 8090 });
   });

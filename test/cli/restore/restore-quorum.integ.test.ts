@@ -1,6 +1,14 @@
 import { readdirSync } from "fs";
 import { join } from "path";
-import { ExistingHosts, MachineAccess, MachineImage, MesosMasters, OperatingSystem, ZooKeeperEnsemble } from "../../../lib";
+import {
+  ClusterSecurity,
+  ExistingHosts,
+  MachineAccess,
+  MachineImage,
+  MesosMasters,
+  OperatingSystem,
+  ZooKeeperEnsemble,
+} from "../../../lib";
 import { EARLY_CHECK_PROGRAM } from "../../../lib/contracts/stack/early-check";
 import { FakeCluster } from "../../fakes/operations/fake-cluster";
 import { change } from "../../fakes/operations/fake-terraform";
@@ -235,13 +243,19 @@ test("five voters get the newest data of two survivors, for each service", async
   ]);
 });
 
-const machines = { access: MachineAccess.ssh(), image: MachineImage.ami("ami-1") };
+const machines = { access: MachineAccess.ssh({ strictHostKeyChecking: false }), image: MachineImage.ami("ami-1") };
 
 test("masters on dedicated machines keep running while ZooKeeper gets its data", async () => {
   deploy((stack) => {
     const network = newNetwork(stack);
     const zooKeeper = new ZooKeeperEnsemble(stack, "Zk", { network, hostnamePrefix: "zk", ...machines });
-    new MesosMasters(stack, "Masters", { network, zooKeeper, hostnamePrefix: "master", ...machines });
+    new MesosMasters(stack, "Masters", {
+      network,
+      zooKeeper,
+      hostnamePrefix: "master",
+      security: ClusterSecurity.open(),
+      ...machines,
+    });
   });
   volumes.destroy("zk-1", "zk-3");
   expect(await followStatus(cluster)).toEqual([RESTORE]);
@@ -260,7 +274,7 @@ test("a single voter gets a new instance, or its backup", async () => {
 });
 
 test("a survivor without `access` is stopped for its snapshot", async () => {
-  deploy(deployed({ access: undefined, agents: { size: 1, access: MachineAccess.ssh() } }));
+  deploy(deployed({ access: undefined, agents: { size: 1, access: MachineAccess.ssh({ strictHostKeyChecking: false }) } }));
   volumes.destroy("node-2", "node-3");
   expect(await followStatus(cluster)).toEqual([RESTORE]);
   expect(cluster.events.filter((event) => event.includes("-instances"))).toEqual([

@@ -159,7 +159,7 @@ describe("for a deployed component", () => {
       size: Size.gibibytes(30),
       snapshotIds: { "zk-1": "snap-00000001", "zk-2": "snap-00000002", "zk-3": "snap-00000003" },
     };
-    const machines = { access: MachineAccess.ssh(), hostnamePrefix: "zk", dataVolume };
+    const machines = { access: MachineAccess.ssh({ strictHostKeyChecking: false }), hostnamePrefix: "zk", dataVolume };
     cluster.deploy((stack) => new ZooKeeperEnsemble(stack, "ZooKeeper", { network: newNetwork(stack), ...machines }));
     cluster.awsOutput = (args) => {
       // The lock asks which voters run, and the fake cluster answers that.

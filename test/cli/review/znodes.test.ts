@@ -15,7 +15,12 @@ function filesWith(props: Partial<Record<Service, Props>>): Value {
   const stack = newStack();
   const nodes = new mesos.NodeGroup(stack, "Nodes", { network: newNetwork(stack), members: [{ hostname: "node-1" }] });
   const zooKeeper = new mesos.ZooKeeperEnsemble(stack, "ZooKeeper", { nodes });
-  const masters = new mesos.MesosMasters(stack, "Masters", { nodes, zooKeeper, ...props.mesos });
+  const masters = new mesos.MesosMasters(stack, "Masters", {
+    nodes,
+    zooKeeper,
+    security: mesos.ClusterSecurity.open(),
+    ...props.mesos,
+  });
   new mesos.MarathonService(stack, "Marathon", { masters, ...props.marathon });
   new mesos.MetronomeService(stack, "Metronome", { masters, ...props.metronome });
   const { files } = SynthesizedCluster.fromStack(stack).machine("node-1");

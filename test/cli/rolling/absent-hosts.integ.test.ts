@@ -1,4 +1,12 @@
-import { ExistingHosts, MachineAccess, MesosAgentPool, MesosMasters, OperatingSystem, ZooKeeperEnsemble } from "../../../lib";
+import {
+  ClusterSecurity,
+  ExistingHosts,
+  MachineAccess,
+  MesosAgentPool,
+  MesosMasters,
+  OperatingSystem,
+  ZooKeeperEnsemble,
+} from "../../../lib";
 import { FakeCluster } from "../../fakes/operations/fake-cluster";
 
 let cluster: FakeCluster;
@@ -15,11 +23,15 @@ test("no agent restarts while a deployment has removed the steps of the voters' 
       const settings = {
         domainName: "example.internal",
         operatingSystem: OperatingSystem.DEBIAN_12,
-        access: MachineAccess.ssh(),
+        access: MachineAccess.ssh({ strictHostKeyChecking: false }),
       };
       return new ExistingHosts(stack, prefix, { hosts, ...settings });
     });
-    const masters = new MesosMasters(stack, "Masters", { nodes, zooKeeper: new ZooKeeperEnsemble(stack, "Zk", { nodes }) });
+    const masters = new MesosMasters(stack, "Masters", {
+      nodes,
+      zooKeeper: new ZooKeeperEnsemble(stack, "Zk", { nodes }),
+      security: ClusterSecurity.open(),
+    });
     new MesosAgentPool(stack, "Agents", { masters, nodes: agents });
   });
   [1, 2, 3].forEach((number) => jest.spyOn(cluster.machine(`node-${number}`), "resources", "get").mockReturnValue([]));

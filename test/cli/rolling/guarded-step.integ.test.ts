@@ -5,6 +5,7 @@ import { Operation } from "../../../cli/operation/operation";
 import { Guard } from "../../../cli/rolling/guard";
 import { DEFAULT_OUTPUT } from "../../../cli/stacks/stacks";
 import {
+  ClusterSecurity,
   MachineAccess,
   MachineImage,
   MarathonService,
@@ -140,11 +141,12 @@ test("while Marathon is down, only an agent that is not registered can be replac
 describe("on machines that voters share with agents", () => {
   beforeAll(() =>
     cluster.deploy((stack) => {
-      const options = { size: 3, access: MachineAccess.ssh(), image: MachineImage.ami("ami-1") };
+      const options = { size: 3, access: MachineAccess.ssh({ strictHostKeyChecking: false }), image: MachineImage.ami("ami-1") };
       const nodes = new NodeGroup(stack, "Node", { network: newNetwork(stack), ...options });
       const masters = new MesosMasters(stack, "Masters", {
         nodes,
         zooKeeper: new ZooKeeperEnsemble(stack, "ZooKeeper", { nodes }),
+        security: ClusterSecurity.open(),
       });
       new MarathonService(stack, "Marathon", { masters });
       new MesosAgentPool(stack, "Agents", { masters, nodes });

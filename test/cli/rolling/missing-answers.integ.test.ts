@@ -1,4 +1,4 @@
-import { MachineAccess, MachineImage, MesosAgentPool, MesosMasters, ZooKeeperEnsemble } from "../../../lib";
+import { ClusterSecurity, MachineAccess, MachineImage, MesosAgentPool, MesosMasters, ZooKeeperEnsemble } from "../../../lib";
 import { DriftingCluster } from "../../fakes/operations/drifting-cluster";
 import { encodeReport, FakeCluster } from "../../fakes/operations/fake-cluster";
 import { newNetwork } from "../../support/cluster";
@@ -8,9 +8,9 @@ let cluster: FakeCluster;
 beforeAll(async () => {
   cluster = await FakeCluster.start();
   cluster.deploy((stack) => {
-    const options = { access: MachineAccess.ssh(), image: MachineImage.ami("ami-1") };
+    const options = { access: MachineAccess.ssh({ strictHostKeyChecking: false }), image: MachineImage.ami("ami-1") };
     const zooKeeper = new ZooKeeperEnsemble(stack, "Zk", { network: newNetwork(stack), ...options });
-    const masters = new MesosMasters(stack, "Masters", { zooKeeper, ...options });
+    const masters = new MesosMasters(stack, "Masters", { zooKeeper, security: ClusterSecurity.open(), ...options });
     new MesosAgentPool(stack, "Agents", { masters, size: 1, ...options });
   });
 });

@@ -68,7 +68,7 @@ async function rotate(...args: string[]): Promise<string> {
 test("refuses a pool without access before it changes anything", async () => {
   await deploy({ access: undefined });
   expect(await rotate("--certificates")).toMatch(
-    /^exit 1\n.* the running machines of mesos\/Workers\/\w+ cannot get new secrets without `access`; set it to MachineAccess/,
+    /^exit 1\n.* the running machines of mesos\/Workers\/\w+ cannot get new secrets without `access`; remove DefaultSetting.ACCESS/,
   );
   expect({ parameters: Object.fromEntries(cluster.secrets.parameters), events: cluster.events }).toEqual({
     parameters: generated,

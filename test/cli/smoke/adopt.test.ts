@@ -42,7 +42,7 @@ function installLibrary(): void {
 
 test("adopt reads a master, and writes a project that manages it", async () => {
   installLibrary();
-  const report = { ...fakeInventoryMachine(1, []), daemons: DAEMONS, hostKeys: [], gaps: [], notes: [] };
+  const report = { ...fakeInventoryMachine(1, []), daemons: DAEMONS, hostKeys: ["ssh-ed25519 AAAA"], gaps: [], notes: [] };
   writeFileSync(join(project.folder, "report"), `machine-report ${JSON.stringify(report)}\n`);
   writeFileSync(join(project.folder, "ssh"), SSH, { mode: 0o755 });
 

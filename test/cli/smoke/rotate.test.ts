@@ -11,7 +11,7 @@ afterAll(() => cluster.stop());
 
 test("brings a changed secret to the master, and then to a drained agent", async () => {
   cluster.deploy((stack) => {
-    const options = { size: 1, access: MachineAccess.ssh(), image: MachineImage.ami("ami-1") };
+    const options = { size: 1, access: MachineAccess.ssh({ strictHostKeyChecking: false }), image: MachineImage.ami("ami-1") };
     const zooKeeper = new ZooKeeperEnsemble(stack, "Zk", { network: newNetwork(stack), ...options });
     const security = ClusterSecurity.closed({ parameters: "/c" });
     const masters = new MesosMasters(stack, "Masters", { zooKeeper, nodes: zooKeeper.nodes, security });

@@ -24,7 +24,11 @@ async function refusal(...args: string[]): Promise<string> {
 }
 
 function deployEnsemble(snapshotIds?: Record<string, string>): void {
-  const machines = { access: MachineAccess.ssh(), image: MachineImage.ami("ami-1"), hostnamePrefix: "zk" };
+  const machines = {
+    access: MachineAccess.ssh({ strictHostKeyChecking: false }),
+    image: MachineImage.ami("ami-1"),
+    hostnamePrefix: "zk",
+  };
   cluster.deploy(
     (stack) =>
       new ZooKeeperEnsemble(stack, "ZooKeeper", { network: newNetwork(stack), ...machines, dataVolume: { snapshotIds } }),
@@ -86,7 +90,9 @@ describe("restore without a set", () => {
     deployWith(tags, []);
     expect(await refusal("restore")).toMatch(/^no backup has run yet, .*; wait until `status` shows/);
     deployWith({}, []);
-    expect(await refusal("restore")).toMatch(/^no backup has run yet, because the deployed cluster has no `backup`; set it/);
+    expect(await refusal("restore")).toMatch(
+      /^no backup has run yet, because the deployed cluster has no `backup`; remove DefaultSetting.BACKUP/,
+    );
     expect(await refusal("restore", "--from", "old.internal")).toMatch(/^found no matching snapshots .* check the account/);
     deployWith(tags, [], "999999999999");
     expect(await refusal("restore")).toContain("999999999999");
@@ -127,7 +133,13 @@ describe("if no machine answers", () => {
     cluster.deploy((stack) => {
       const network = newNetwork(stack);
       ["a", "b"].forEach(
-        (name) => new ZooKeeperEnsemble(stack, name, { network, access: MachineAccess.ssh(), size: 1, hostnamePrefix: name }),
+        (name) =>
+          new ZooKeeperEnsemble(stack, name, {
+            network,
+            access: MachineAccess.ssh({ strictHostKeyChecking: false }),
+            size: 1,
+            hostnamePrefix: name,
+          }),
       );
     });
     cluster.machine("a-1").isReachable = false;
@@ -181,7 +193,9 @@ describe("output that is no JSON", () => {
 
   test("of terraform console is not mistaken for an unknown value", async () => {
     cluster.deploy((stack) =>
-      deployed({ access: MachineAccess.ssh({ user: new TerraformVariable(stack, "user", {}).stringValue }) })(stack),
+      deployed({
+        access: MachineAccess.ssh({ strictHostKeyChecking: false, user: new TerraformVariable(stack, "user", {}).stringValue }),
+      })(stack),
     );
     const { terraform } = cluster;
     const run = terraform.run.bind(terraform);

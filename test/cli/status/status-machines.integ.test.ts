@@ -32,7 +32,7 @@ describe("a new cluster with one Traefik", () => {
       new TraefikDiscovery(stack, "Traefik", {
         marathon: stack.node.findChild("Marathon") as MarathonService,
         size: 1,
-        access: MachineAccess.ssh(),
+        access: MachineAccess.ssh({ strictHostKeyChecking: false }),
         image: MachineImage.ami("ami-1"),
       });
     });

@@ -285,7 +285,15 @@ describe("access", () => {
       const host = new Instance(stack, "bastion", {}).publicIp;
       const bastion = { host, user: "jump", port: 2222, hostKey: "ssh-ed25519 AAAAbastion" };
       const hostKeys = { "node-1": "ssh-ed25519 AAAAnode comment" };
-      deployed({ access: MachineAccess.ssh({ user: "operator", privateKeyPath: "~/100% key", hostKeys, bastion }) })(stack);
+      deployed({
+        access: MachineAccess.ssh({
+          strictHostKeyChecking: false,
+          user: "operator",
+          privateKeyPath: "~/100% key",
+          hostKeys,
+          bastion,
+        }),
+      })(stack);
     });
     cluster.terraform.state.set("aws_instance.bastion", { public_ip: "192.0.2.1" });
     await cluster.status();
@@ -318,7 +326,12 @@ describe("access", () => {
 
   test("asks Terraform for the values of variables", async () => {
     cluster.deploy((stack) =>
-      deployed({ access: MachineAccess.ssh({ user: Token.asString(new TerraformVariable(stack, "user", {}).value) }) })(stack),
+      deployed({
+        access: MachineAccess.ssh({
+          strictHostKeyChecking: false,
+          user: Token.asString(new TerraformVariable(stack, "user", {}).value),
+        }),
+      })(stack),
     );
     const asked: string[] = [];
     cluster.terraform.beforeCommand = ({ args, input }) => void (args[0] === "console" && asked.push(input));
@@ -354,7 +367,7 @@ describe("errors", () => {
 
   test("without access", async () => {
     cluster.deploy(deployed({ access: undefined }));
-    expect(await error()).toContain("the machines of mesos have no `access`; set it to MachineAccess.systemsManager()");
+    expect(await error()).toContain("the machines of mesos have no `access`; remove DefaultSetting.ACCESS from `ignoreDefaults`");
   });
 
   test("without a connection to any machine", async () => {

@@ -49,7 +49,7 @@ export function closedJenkins(stack: TerraformStack): void {
     tls: JenkinsTls.fromCluster(),
     agentTemplates: [{ label: "mesos" }],
     httpPort: 8090,
-    access: MachineAccess.ssh(),
+    access: MachineAccess.ssh({ strictHostKeyChecking: false }),
     image: MachineImage.ami("ami-1"),
   });
 }

@@ -6,6 +6,7 @@ import { descriptionIn, historyOf, State, stateOf } from "../../../cli/cluster/s
 import { DeployedMachines } from "../../../cli/commands/drift/deployed-machines";
 import {
   AgentScaling,
+  ClusterSecurity,
   MachineAccess,
   MachineContent,
   MachineDefaults,
@@ -34,7 +35,11 @@ function stackJson(version: number): object {
   new MachineDefaults(stack, "Defaults", { access: MachineAccess.systemsManager() });
   const network = newNetwork(stack, { availabilityZones: ["eu-west-1a"] });
   const nodes = new NodeGroup(stack, "Nodes", { network, size: 1, hostnamePrefix: "master" });
-  const masters = new MesosMasters(stack, "Masters", { nodes, zooKeeper: new ZooKeeperEnsemble(stack, "ZooKeeper", { nodes }) });
+  const masters = new MesosMasters(stack, "Masters", {
+    nodes,
+    zooKeeper: new ZooKeeperEnsemble(stack, "ZooKeeper", { nodes }),
+    security: ClusterSecurity.open(),
+  });
   const pools = [
     new MesosAgentPool(stack, "Agents", { masters, size: 2, zoneAware: true }),
     new MesosAgentPool(stack, "Workers", { masters, scaling: AgentScaling.between(1, 2) }),

@@ -24,7 +24,7 @@ export function fakeInventoryMachine(number: number, daemons: readonly Daemon[])
   const [hostname, address] = [`node-${number}`, `10.0.0.${number}`];
   return {
     ...{ hostname, fqdn: hostname, address, addresses: [address], resolves: {}, packages: [], daemons, idleUnits: [] },
-    ssh: { user: "root", host: address, port: 22, hostKeys: [] },
+    ssh: { user: "root", host: address, port: 22, hostKeys: ["ssh-ed25519 AAAA"] },
     system: {
       id: "ubuntu",
       version: "22.04",

@@ -5,6 +5,7 @@ import { adoptedHostsOf, DeployedStack } from "../../../cli/cluster/cluster";
 import { checkScripts } from "../../../cli/commands/adopt/preview/check-scripts";
 import {
   AdoptedSettings,
+  ClusterSecurity,
   ExistingHostsProps,
   JavaRuntime,
   Launcher,
@@ -37,7 +38,13 @@ export function adoptingStack(
   const hosts = [{ hostname: "host-1", address: "10.10.0.1", fqdn: "10.10.0.1" }];
   const nodes = newHosts(stack, [], { operatingSystem: OperatingSystem.DEBIAN_12, hosts, adopted: true, ...props });
   const zooKeeper = new ZooKeeperEnsemble(stack, "ZooKeeper", { nodes, adoptedSettings: ofZooKeeper });
-  const masters = new MesosMasters(stack, "Masters", { nodes, zooKeeper, packages, workDir: "/var/lib/master" });
+  const masters = new MesosMasters(stack, "Masters", {
+    nodes,
+    zooKeeper,
+    packages,
+    workDir: "/var/lib/master",
+    security: ClusterSecurity.open(),
+  });
   new MesosAgentPool(stack, "Agents", { nodes, masters, workDir: "/var/lib/agent", ...AGENT });
   const marathon = new MarathonService(stack, "Marathon", {
     nodes,
@@ -45,6 +52,8 @@ export function adoptingStack(
     packages: MarathonPackages.archive({ version: "1.8.222", url: "file:///opt/marathon-1.8.222" }),
     java: JavaRuntime.archive({ version: 8, url: "file:///opt/jdk" }),
     nativeJavaLibrary: NativeJavaLibrary.file("/opt/jdk/libmesos.so"),
+    resilientApplications: false,
+    readyForSecrets: false,
     httpCredentials: { user: "admin", password: Secret.fromFile("/etc/default/marathon", { pattern: "CREDENTIALS=admin:(.*)" }) },
   });
   new MarathonApplication(stack, "Web", { marathon, id: "/web", cmd: "serve", env: { DB_PASSWORD: KEEP_VALUE } });

@@ -49,7 +49,11 @@ function programOf(
   const packages = version === undefined ? undefined : zooKeeperArchive(version);
   const newMemberProps = { myIds: myIds ?? nodes.hostnames.map((_, index) => index + 11), clientPort, packages };
   const zooKeeper = new mesos.ZooKeeperEnsemble(stack, "ZooKeeper", { nodes, ...(isMoved && newMemberProps) });
-  const masters = new mesos.MesosMasters(stack, "Masters", { nodes: masterNodes, zooKeeper });
+  const masters = new mesos.MesosMasters(stack, "Masters", {
+    nodes: masterNodes,
+    zooKeeper,
+    security: mesos.ClusterSecurity.open(),
+  });
   new mesos.MesosAgentPool(stack, "Agents", { nodes: agents, masters });
   new mesos.MarathonService(stack, "Marathon", { masters });
   if (isMoved) {

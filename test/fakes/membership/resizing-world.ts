@@ -84,6 +84,7 @@ export class ResizingWorld extends VoterWorld {
       new mesos.NodeGroup(stack, id, {
         network,
         access: id === "agent" && agentsLackAccess ? undefined : access,
+        ignoreDefaults: [mesos.DefaultSetting.ACCESS],
         members: own.map((number) => ({ hostname: `${id}-${number}` })),
       });
     const nodes = groupOf("node", numbers);
@@ -91,7 +92,7 @@ export class ResizingWorld extends VoterWorld {
       nodes: hasSeparateZooKeeper ? groupOf("zk", [1, 2, 3]) : nodes,
       myIds: hasSeparateZooKeeper ? undefined : numbers,
     });
-    const masters = new mesos.MesosMasters(stack, "Masters", { nodes, zooKeeper });
+    const masters = new mesos.MesosMasters(stack, "Masters", { nodes, zooKeeper, security: mesos.ClusterSecurity.open() });
     new mesos.MesosAgentPool(stack, "Agents", { masters, nodes: groupOf("agent", [1]) });
     if (hasMarathon === true) {
       new mesos.MarathonService(stack, "Marathon", { masters });

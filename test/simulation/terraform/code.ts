@@ -31,6 +31,7 @@ export function defineCluster(stack: TerraformStack, architecture: Architecture)
   const { layout, voters, zooKeeperVersion: version, extra, pool } = architecture;
   const healthTimeout = mesos.Duration.seconds(HEALTH_SECONDS);
   const access = mesos.MachineAccess.ssh({ hostCertificateAuthority: "ssh-ed25519 AAAA", healthTimeout });
+  const security = mesos.ClusterSecurity.open();
   const packages =
     version === undefined
       ? undefined
@@ -45,7 +46,7 @@ export function defineCluster(stack: TerraformStack, architecture: Architecture)
   if (layout === "hosts") {
     const [nodes, agents] = from.map((props, index) => new mesos.ExistingHosts(stack, `Old${index}`, props));
     const zooKeeper = new mesos.ZooKeeperEnsemble(stack, "ZooKeeper", { nodes, packages });
-    const masters = new mesos.MesosMasters(stack, "Masters", { nodes, zooKeeper });
+    const masters = new mesos.MesosMasters(stack, "Masters", { nodes, zooKeeper, security });
     new mesos.MarathonService(stack, "Marathon", { masters });
     new mesos.MesosAgentPool(stack, "Agents", { masters, nodes: agents });
     return;
@@ -54,7 +55,7 @@ export function defineCluster(stack: TerraformStack, architecture: Architecture)
   const machines = { access, image: mesos.MachineImage.ami("ami-1") };
   const groupOf = (prefix: string, numbers: readonly number[]) => {
     const members = numbers.map((number) => ({ hostname: `${prefix}-${number}` }));
-    return new mesos.NodeGroup(stack, prefix, { network, members, backup: {}, ...machines });
+    return new mesos.NodeGroup(stack, prefix, { network, members, ...machines });
   };
   const nodes = groupOf("node", voters);
   const zooKeeper = new mesos.ZooKeeperEnsemble(stack, "ZooKeeper", {
@@ -62,14 +63,19 @@ export function defineCluster(stack: TerraformStack, architecture: Architecture)
     packages,
     myIds: myIdsOf(layout, voters),
   });
-  const masters = new mesos.MesosMasters(stack, "Masters", { nodes, zooKeeper });
+  const masters = new mesos.MesosMasters(stack, "Masters", { nodes, zooKeeper, security });
   const marathon = new mesos.MarathonService(stack, "Marathon", { masters });
   new mesos.MesosAgentPool(stack, "Agents", { masters, size: 3, ...pool, ...machines });
   if (extra === "traefik") {
     new mesos.TraefikDiscovery(stack, "Traefik", { marathon, size: 2, ...machines });
   }
   if (extra === "pool without access") {
-    new mesos.MesosAgentPool(stack, "Fixed", { masters, size: 1, image: machines.image });
+    new mesos.MesosAgentPool(stack, "Fixed", {
+      masters,
+      size: 1,
+      image: machines.image,
+      ignoreDefaults: [mesos.DefaultSetting.ACCESS],
+    });
   }
   if (layout === "moved") {
     new mesos.ClusterMove(stack, "Move", { masters, from });

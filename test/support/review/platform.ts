@@ -50,7 +50,12 @@ export function platformJson({ password = SECRET, without = [], add, ...edit }: 
     ...edit.nodes,
   });
   const zooKeeper = new mesos.ZooKeeperEnsemble(stack, "ZooKeeper", { nodes, ...edit.zooKeeper });
-  const masters = new mesos.MesosMasters(stack, "Masters", { nodes, zooKeeper, ...edit.masters });
+  const masters = new mesos.MesosMasters(stack, "Masters", {
+    nodes,
+    zooKeeper,
+    security: mesos.ClusterSecurity.open(),
+    ...edit.masters,
+  });
   const docker = mesos.DockerEngine.vendor();
   if (has("Agents")) {
     const agents = new mesos.MesosAgentPool(stack, "Agents", { masters, size: 3, docker, ...edit.agents });
@@ -79,7 +84,7 @@ export function platformJson({ password = SECRET, without = [], add, ...edit }: 
       operatingSystem: mesos.OperatingSystem.UBUNTU_24_04,
       domainName: "example.internal",
       hosts: [1, 2].map((number) => ({ hostname: `metal-${number}`, address: `10.10.0.${number}` })),
-      access: mesos.MachineAccess.ssh(),
+      access: mesos.MachineAccess.ssh({ strictHostKeyChecking: false }),
     });
     new mesos.MesosAgentPool(stack, "Metal", { masters, nodes: hosts, ...edit.hosts });
     new mesos.MesosReservation(stack, "Database", {

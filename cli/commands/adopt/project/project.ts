@@ -19,6 +19,7 @@ import { addMasters } from "./services/masters";
 import { METRONOME } from "./services/metronome";
 import { addRoles } from "./services/roles";
 import { Draft } from "./services/settings";
+import { Logins } from "./services/ssh";
 import { Ensembles } from "./services/zookeeper";
 import { PlannedStack, Trial } from "./trial/script";
 import { activeOf, settle } from "./trial/settle";
@@ -54,11 +55,13 @@ const GUARD = [
 export async function projectFiles(inventory: Inventory, dangers: readonly Danger[], tools: ProjectTools): Promise<Project> {
   const draft: Draft = { inventory, program: new Program(), notes: new Notes(), services: [] };
   const { program, notes } = draft;
-  const hosts = new Hosts(draft);
+  const logins = new Logins(draft);
+  const hosts = new Hosts(draft, logins);
   const stackName = describeCluster(draft, hosts);
   const keepers = draft.services.map((settings) => new Keeper(settings, hosts));
   const { json, machines } = await tools.withTrial(program.files, (trial) => settle(program, keepers, trial));
   noteRefusals(draft);
+  logins.noteUnverified();
   activeOf(program, keepers).forEach((keeper) => noteDifferences(keeper, machines));
   for (const { hostname, refusals = [] } of await tools.checkHosts(json, (name) => hosts.machine(name))) {
     refusals.forEach((refusal) => notes.add("first", hostname, `The first apply would refuse: ${refusal}.`));

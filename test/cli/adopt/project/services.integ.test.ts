@@ -45,6 +45,13 @@ describe("a usual cluster", () => {
   });
 });
 
+test("the frameworks get none of the defaults that would change them", async () => {
+  const { main, cluster } = await generated(inventory({ frameworks: [marathon(), metronome()] }));
+  expect(main).toMatch(/new MarathonService[^;]*readyForSecrets: false,[^;]*resilientApplications: false/);
+  expect(main).toMatch(/new MetronomeService[^;]*readyForSecrets: false,[^;]*protectJobs: false/);
+  expect(JSON.stringify(cluster.machine("master-1").files)).not.toMatch(/task_killing|MARATHON_MESOS_ROLE|nginx/);
+});
+
 describe("machines", () => {
   test("services on some machines of others share their hosts", async () => {
     const cluster = inventory({ frameworks: [marathon({}, { user: "marathon" }), agent({ work_dir: "/var/lib/agent" })] });
@@ -82,6 +89,26 @@ describe("machines", () => {
     expect(main).toContain('bastion: { host: "10.0.0.11", user: "me", hostKey: "ssh-ed25519 AAAA" }');
     expect(section("What the first apply changes")).toContain("a different one for master-1, master-2");
     expect(isSafe).toBe(true);
+  });
+
+  test("a host without a known key stops the first plan, and the other keys stay", async () => {
+    const cluster = inventory();
+    const machines = cluster.machines.map((each, index) =>
+      index === 3 ? { ...each, ssh: { ...each.ssh, hostKeys: [] } } : each,
+    );
+    const { main, section, isSafe } = await generated({ ...cluster, machines });
+    expect(main).toContain('MachineAccess.ssh({ user: "admin", hostKeys, strictHostKeyChecking: false })');
+    expect(section("Do this first")).toContain("would not verify the host keys of agent-1, because the command found none");
+    expect(isSafe).toBe(false);
+  });
+
+  test("a jump host without a known key stops the first plan, and the project keeps its hosts", async () => {
+    const cluster = inventory();
+    const machines = cluster.machines.map((each) => ({ ...each, ssh: { ...each.ssh, proxyJump: "me@10.0.0.11:22" } }));
+    const { main, section } = await generated({ ...cluster, machines });
+    expect(main).toContain("strictHostKeyChecking: false");
+    expect(main).not.toContain("Left out");
+    expect(section("Do this first")).toMatch(/host keys of master-1, .*agent-1, because .* a host key of the bastion 10.0.0.11/);
   });
 
   test("unpacked software stays where it is", async () => {
@@ -216,6 +243,7 @@ test("passwords come only from the sources that all machines have proved", async
   expect(main).toContain('zkAuthentication: { username: "mesos", password: Secret.fromFile("/etc/mesos/zk", { pattern');
   expect(main).toContain('secretFlags: { master: Secret.fromFile("/etc/mesos-slave/master") }');
   expect(main).toContain('authentication: { principal: "marathon", secret: Secret.fromFile("/etc/marathon/secret") }');
+  expect(main).toContain('mesosRole: "*"');
   expect(main).toContain('docker_config: "file:///etc/logins.json"');
   expect(main).not.toMatch(/\(secret \d/);
   expect(section("Do this first")).toMatch(/^Do this first\n\n.*\n\n- .*API_TOKEN=\(secret 5\) is dropped\. No file.*\n\n$/);

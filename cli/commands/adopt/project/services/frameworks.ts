@@ -26,8 +26,8 @@ export interface FrameworkKind {
   /** The names of the settings that both have. */
   readonly names: Readonly<Record<"frameworkName" | "zk" | "hasLogin" | "principal" | "secretFile", string>>;
   hasOnlyHttps(instance: Instance): boolean;
-  /** Returns the other properties, and takes their settings. */
-  properties(settings: Settings): Properties;
+  /** Returns the other properties, and takes their settings. They also turn off the defaults that would change definitions. */
+  properties(settings: Settings, hasPrincipal: boolean): Properties;
 }
 
 /** A setting of a framework, or its default. */
@@ -69,6 +69,7 @@ export function addFramework(
   const isPlain = (name = "") => /^[A-Za-z][\w.-]{0,62}$/.test(name);
   settings.service = [settings.daemon.unit?.name, usualName].find(isPlain) ?? usual;
 
+  const login = masters.settings.daemon.settings.credentials && authentication(settings, kind);
   const properties = {
     nodes: hosts.nodes(id, machines),
     masters: masters.name,
@@ -77,11 +78,12 @@ export function addFramework(
     zooKeeper: zooKeeper === masters.zooKeeper ? undefined : zooKeeper,
     zkPath: url === undefined || url.path === `/${usualName}` ? undefined : new OptionalSetting(url.path),
     zkAuthentication: settings.zkAuthentication(zk),
-    authentication: masters.settings.daemon.settings.credentials && authentication(settings, kind),
+    authentication: login,
     java: javaRuntime(settings),
     nativeJavaLibrary: nativeJavaLibrary(settings),
     libprocessPort: libprocessPort(draft, settings, kind.libprocessPort),
-    ...kind.properties(settings),
+    readyForSecrets: false,
+    ...kind.properties(settings, login !== undefined),
     ...settings.java,
   };
 

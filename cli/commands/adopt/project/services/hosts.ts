@@ -3,11 +3,11 @@ import { DOMAIN_NAME } from "../../../../../lib/network/names";
 import { groupsOf, largestFirst } from "../../../../collections";
 import { Instance, LOCAL } from "../../instance";
 import { InventoryMachine, MachineSystem } from "../../inventory";
-import { call, Code, Name, OptionalSetting } from "../code/code";
+import { call, Code, Name } from "../code/code";
 import { slug, UniqueNames } from "../code/names";
 import { someOf } from "../notes";
 import { Draft, Settings } from "./settings";
-import { bastionOf, loginKey, sharedLogin } from "./ssh";
+import { Logins } from "./ssh";
 
 /** The library's name of a machine's system, and its facts, if the library supports it. */
 export function supportedSystem({
@@ -51,9 +51,11 @@ export class Hosts {
   private readonly hostnames = new Map<InventoryMachine, string>();
   private readonly groups: Group[] = [];
   private readonly clusterNames = new Map<InventoryMachine, string>();
-  private readonly logins = new Map<string, { readonly access: Name; readonly hostKeys: Record<string, string> }>();
 
-  public constructor(private readonly draft: Draft) {
+  public constructor(
+    private readonly draft: Draft,
+    private readonly logins: Logins,
+  ) {
     const names = new UniqueNames("-");
     draft.inventory.machines.forEach((machine) => this.hostnames.set(machine, names.take(slug(machine.hostname) || "host")));
   }
@@ -193,32 +195,9 @@ export class Hosts {
       architecture: system.architecture === "aarch64" ? new Name("HostArchitecture.ARM64") : undefined,
       domainName,
       hosts: program.list(`${role.replace(/^./, (letter) => letter.toLowerCase())}Hosts`, hosts, areAgents),
-      access: this.access(subject, machines),
+      access: this.logins.access(subject, machines, (machine) => this.hostname(machine)),
     });
     this.groups.push({ machines, nodes });
     return { machines, nodes };
-  }
-
-  /** Hosts with the same login share one constant, and one list of keys. */
-  private access(subject: string, machines: readonly InventoryMachine[]): Name {
-    const { program, notes } = this.draft;
-    const ssh = sharedLogin(notes, subject, machines);
-    let login = this.logins.get(loginKey(ssh));
-    if (login === undefined) {
-      const hostKeys = {};
-      const options = {
-        user: ssh.user,
-        port: ssh.port === 22 ? undefined : ssh.port,
-        privateKeyPath: ssh.privateKeyPath,
-        hostKeys: new OptionalSetting(program.list("hostKeys", hostKeys)),
-        bastion: bastionOf(notes, ssh),
-      };
-      login = { hostKeys, access: program.constant("hosts", "the SSH login", "access", call("MachineAccess.ssh", options)) };
-      this.logins.set(loginKey(ssh), login);
-    }
-    for (const machine of machines.filter((each) => each.ssh.hostKeys.length > 0)) {
-      login.hostKeys[this.hostname(machine)] = machine.ssh.hostKeys.join("\n");
-    }
-    return login.access;
   }
 }

@@ -1,5 +1,5 @@
 import { hasSecret } from "../../inventory";
-import { Code, Properties, unlessEmpty } from "../code/code";
+import { Code, OptionalSetting, Properties, unlessEmpty } from "../code/code";
 import { rowOf } from "../comparison/meaning";
 import { FrameworkKind } from "./frameworks";
 import { Settings } from "./settings";
@@ -17,12 +17,15 @@ export const MARATHON: FrameworkKind = {
     secretFile: "mesos_authentication_secret_file",
   },
   hasOnlyHttps: ({ daemon }) => "disable_http" in daemon.settings,
-  properties: (settings) => ({
+  properties: (settings, hasPrincipal) => ({
+    resilientApplications: false,
     packages: marathonPackages(settings),
     httpPort: settings.property("http_port", numberOf, "8080"),
     httpCredentials: httpCredentials(settings),
     options: unlessEmpty({
       mesosUser: settings.property("mesos_user", String, "root"),
+      // On other machines, such as those after a move, a Marathon with a principal would get a different role.
+      mesosRole: hasPrincipal && !("mesos_role" in settings.daemon.settings) ? new OptionalSetting("*") : undefined,
       ...disabled(settings),
       ...settings.catalogued("settings"),
     }),

@@ -46,6 +46,7 @@ export function addMasters(draft: Draft, hosts: Hosts, ensembles: Ensembles): Ma
   const own = {
     nodes,
     zooKeeper,
+    security: call("ClusterSecurity.open"),
     cluster: settings.property("cluster", String),
     packages,
     quorum: quorum(draft, settings),

@@ -17,6 +17,7 @@ export const METRONOME: FrameworkKind = {
   },
   hasOnlyHttps: (instance) => !(Number(settingOf(instance, HTTP_PORT)) > 0),
   properties: (settings) => ({
+    protectJobs: false,
     archive: unpacked(settings),
     httpPort: settings.property(HTTP_PORT, numberOf, "9000"),
     options: unlessEmpty({
