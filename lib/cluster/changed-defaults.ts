@@ -5,13 +5,12 @@ import { MarathonApplicationSettings } from "../marathon";
 import { MetronomeJobSettings } from "../metronome";
 import { DefaultSetting, MachineDefaults, MachineDefaultsProps } from "../nodes";
 import { ChangedDefault, UpgradeGuard } from "../record/upgrade-guard";
-import { instancesBeforeVersion5 } from "./application-instances";
 import type { ClusterApplicationOptions } from "./cluster-application";
 import type { ClusterJenkinsOptions } from "./cluster-jenkins";
 import type { ClusterJobOptions } from "./cluster-job";
 import { nameIn } from "./names";
 
-// What version 0.5.0 changed in the parts of a `MesosCluster`. The list is complete, because released defaults no longer change.
+// What version 0.5.0 changed in the parts of a `MesosCluster`.
 
 const PULLS_AGAIN = "pull the newest version of its image at each start";
 
@@ -21,17 +20,13 @@ export function guardApplication(
   options: ClusterApplicationOptions,
   settings: MarathonApplicationSettings,
 ): void {
-  const { instances, healthChecks = [], env = {}, container } = settings;
+  const { healthChecks = [], env = {}, container } = settings;
   const hasNewCheckTimes = options.healthChecks?.some(({ interval }, index) => interval !== healthChecks[index].interval);
   const newVariables = Object.keys(env).filter((name) => !(name in (options.env ?? {})));
   const givenPull = options.forcePullImage ?? options.container?.docker?.forcePullImage;
 
   guard(application, [
     options.id === undefined && formerName(application, (name) => `id: "/${name}"`),
-    instances !== (options.instances ?? instancesBeforeVersion5(options)) && {
-      effect: "run two instances instead of one",
-      property: "instances: 1",
-    },
     hasNewCheckTimes === true && {
       effect: "be checked every 10 seconds instead of 60, and be killed sooner if it answers slowly",
       property: "interval: Duration.seconds(60) // in each HTTP or TCP check without an interval",

@@ -1,17 +1,17 @@
-import { ConfigurationError } from "../core/errors";
 import {
   IMarathonApplication,
   MarathonApplicationProps,
-  MarathonApplicationSettings,
+  MarathonApplicationShortForms,
   MarathonDeploymentOptions,
-  MarathonNetwork,
 } from "../marathon";
-import { servingPortIndex, withApplicationDefaults } from "./application-defaults";
-import { defaultInstances } from "./application-instances";
-import { checkAtMostOne, checkPullHasImage } from "./cluster-checks";
+import { classify } from "../marathon/applications/application-kind";
+import { expandShortForms, servingPortIndex } from "../marathon/applications/short-forms";
+import { checkPullHasImage } from "./cluster-checks";
+import { listeningVariables } from "./listening-variables";
+import { TASK_RESOURCES } from "./task-defaults";
 
 /** Options of `MesosCluster.addApplication()`: those of `MarathonApplication`, and short forms. */
-export interface ClusterApplicationOptions extends MarathonApplicationSettings, MarathonDeploymentOptions {
+export interface ClusterApplicationOptions extends MarathonApplicationShortForms, MarathonDeploymentOptions {
   /**
    * Path of the application in Marathon. Changing it replaces the application.
    *
@@ -20,31 +20,14 @@ export interface ClusterApplicationOptions extends MarathonApplicationSettings, 
   readonly id?: string;
 
   /**
-   * Docker image, such as `nginx:1.27`. This is short for `container.docker.image` in a bridge network.
-   *
-   * @default - `cmd` runs in the file system of its agent
-   */
-  readonly image?: string;
-
-  /**
    * Whether each new instance pulls `image`, even if its agent has it. This is short for `container.docker.forcePullImage`.
    *
-   * The default spares an application with a writable volume, because a restart could upgrade its database. It also ignores a tag
+   * The default spares an application with a volume, because a restart could upgrade its database. It also ignores a tag
    * that is known only after apply.
    *
-   * @default - in both forms, true with the tag `latest` or without a tag, unless the application has a writable volume
+   * @default - in both forms, true with the tag `latest` or without a tag, unless the application has a volume
    */
   readonly forcePullImage?: boolean;
-
-  /**
-   * Port on which the container listens. This is short for one entry of `container.portMappings` in a bridge network. With `networks`,
-   * use the long form.
-   *
-   * In both forms, the container gets this port as `PORT`; see `overrideHostAndPort`.
-   *
-   * @default - an `image` has no port and no route. A `cmd` without an image must listen on `$PORT0`
-   */
-  readonly port?: number;
 
   /**
    * Whether an image with a mapped port gets that port as `PORT`, and `0.0.0.0` as `HOST`, unless you set these variables. With
@@ -55,14 +38,6 @@ export interface ClusterApplicationOptions extends MarathonApplicationSettings, 
    * @default true
    */
   readonly overrideHostAndPort?: boolean;
-
-  /**
-   * Path that answers with a 2xx status while an instance can serve. This is short for `healthChecks: [{ path }]`, at the port of the
-   * first HTTP route. In both forms, the check runs every 10 seconds, and a new instance has five minutes to pass it.
-   *
-   * @default - an instance is healthy while its port accepts connections
-   */
-  readonly healthCheckPath?: string;
 
   /**
    * Applications that this one calls. They are deployed first, and the library opens the ports of their routes.
@@ -86,73 +61,24 @@ export interface ClusterApplicationOptions extends MarathonApplicationSettings, 
   readonly taskRoleName?: string;
 }
 
-/** Expands the short forms, and adds the defaults. */
+/** Expands the short forms, and adds the name, the sizes, and the variables that tell an image where to listen. */
 export function applicationProps(
   path: string,
   name: string,
   options: ClusterApplicationOptions,
 ): Omit<MarathonApplicationProps, "marathon"> {
-  checkShortForms(path, options);
-  const {
-    image: _image,
-    forcePullImage: _forcePullImage,
-    port: _port,
-    healthCheckPath,
-    overrideHostAndPort,
-    ...settings
-  } = options;
-
-  return withApplicationDefaults(
-    {
-      id: `/${name}`,
-      instances: defaultInstances(options),
-      ...settings,
-      ...containerSettings(options),
-      ...(healthCheckPath !== undefined && { healthChecks: [{ path: healthCheckPath, portIndex: servingPortIndex(options) }] }),
-    },
-    overrideHostAndPort,
-  );
-}
-
-function checkShortForms(path: string, options: ClusterApplicationOptions): void {
-  const { image, port, healthCheckPath, container, healthChecks, networks, routes = [], labels = {} } = options;
-  checkAtMostOne(path, { image, "container.docker": container?.docker });
-  checkAtMostOne(path, { port, "container.portMappings": container?.portMappings });
-  checkAtMostOne(path, { port, networks });
-  checkAtMostOne(path, { healthCheckPath, healthChecks });
+  const { forcePullImage, overrideHostAndPort = true, ...settings } = expandShortForms(path, options);
   checkPullHasImage(path, options);
 
-  if (port !== undefined && (image ?? container?.docker) === undefined) {
-    throw new ConfigurationError(path, {
-      what: "port requires an image, because a command shares the ports of its agent",
-      got: port,
-      fix: "remove it, and let the command listen on $PORT0",
-    });
-  }
+  const { container, env } = settings;
+  const listens = overrideHostAndPort && !classify(settings).isDatabase;
+  const variables = listens ? listeningVariables(settings, servingPortIndex(settings)) : {};
 
-  const hasRouterLabel = Object.keys(labels).some((name) => /^traefik\.(http|tcp)\./.test(name));
-  const needsPort = healthCheckPath !== undefined || routes.length > 0 || hasRouterLabel;
-  if (needsPort && image !== undefined && (port ?? container?.portMappings ?? networks) === undefined) {
-    throw new ConfigurationError(path, {
-      what: "port is required for an image with routes or healthCheckPath",
-      fix: "set it to the port on which the container listens, such as 8080",
-    });
-  }
-}
-
-/** In a bridge, even an image that runs as root stays behind the firewall of its agent. */
-function containerSettings(options: ClusterApplicationOptions): MarathonApplicationSettings {
-  const { image, forcePullImage, port, container, networks, routes } = options;
-  if (image === undefined && port === undefined) {
-    return {};
-  }
-
-  const docker = image === undefined ? container?.docker : { image, forcePullImage };
-  const portMappings = port === undefined ? container?.portMappings : [{ containerPort: port, hostPort: 0 }];
-  const hasPort = (portMappings ?? networks) !== undefined;
   return {
-    container: { ...container, docker, portMappings },
-    networks: networks ?? [MarathonNetwork.bridge()],
-    routes: hasPort ? routes : [],
+    id: `/${name}`,
+    ...TASK_RESOURCES,
+    ...settings,
+    ...(options.image !== undefined && { container: { ...container, docker: { image: options.image, forcePullImage } } }),
+    env: Object.keys(variables).length === 0 ? env : { ...variables, ...env },
   };
 }

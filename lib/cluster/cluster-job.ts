@@ -5,9 +5,10 @@ import {
   MetronomeJobSettings,
   MetronomeNetwork,
 } from "../metronome";
-import { checkImageTag } from "../settings/image-tags";
-import { checkAtMostOne, checkPullHasImage } from "./cluster-checks";
-import { isLatest, TASK_RESOURCES } from "./task-defaults";
+import { checkAtMostOne } from "../settings/at-most-one";
+import { checkImageTag, isLatest } from "../settings/image-tags";
+import { checkPullHasImage } from "./cluster-checks";
+import { TASK_RESOURCES } from "./task-defaults";
 
 /** Options of `MesosCluster.addJob()`: those of `MetronomeJob`, and a short form for an image. */
 export interface ClusterJobOptions extends MetronomeJobSettings, MetronomeDeploymentSettings {

@@ -2,14 +2,14 @@ import { Construct } from "constructs";
 import { ConfigurationError } from "../core/errors";
 import { markAsLibraryConstruct } from "../core/lasting-path";
 import { MarathonApplication } from "../marathon";
+import { warnAboutMissingPort } from "../marathon/applications/short-forms";
 import { MetronomeJob } from "../metronome";
-import { warnAboutOneInstance } from "./application-instances";
+import { markAddedApplication } from "../migrations/application-defaults";
 import { guardApplication, guardJob } from "./changed-defaults";
 import { applicationProps, ClusterApplicationOptions } from "./cluster-application";
 import { IMesosCluster } from "./cluster-interface";
 import { ClusterJobOptions, jobProps } from "./cluster-job";
 import type { MesosCluster } from "./mesos-cluster";
-import { warnAboutMissingPort } from "./missing-port";
 import { nameIn } from "./names";
 
 /** The result of `MesosCluster.inStack()`. */
@@ -54,11 +54,11 @@ export function createApplication(
   checkNoRoleName(path, options.taskRoleName);
   const props = applicationProps(path, nameIn(scope, id), options);
   const application = new MarathonApplication(scope, id, { ...props, marathon: cluster.marathon });
-  warnAboutOneInstance(application, options);
+  markAddedApplication(application, options);
   warnAboutMissingPort(application, options);
   // Version 0.5.0 added `inStack()`.
   if (scope === cluster) {
-    guardApplication(application, options, props);
+    guardApplication(application, options, application._settings);
   }
   return application;
 }

@@ -2,15 +2,15 @@ import { Construct } from "constructs";
 import { TEAM_NAME } from "../contracts/teams/published";
 import { markAsLibraryConstruct } from "../core/lasting-path";
 import { MarathonApplication } from "../marathon";
+import { warnAboutMissingPort } from "../marathon/applications/short-forms";
 import { MetronomeJob } from "../metronome";
+import { markAddedApplication } from "../migrations/application-defaults";
 import { checkValue } from "../settings/check-value";
 import { literal, text } from "../settings/value-types";
 import { TeamReleases } from "../teams/releases/team-releases";
-import { warnAboutOneInstance } from "./application-instances";
 import { applicationProps, ClusterApplicationOptions } from "./cluster-application";
 import { IMesosCluster, MesosClusterAttributes } from "./cluster-interface";
 import { ClusterJobOptions, jobProps } from "./cluster-job";
-import { warnAboutMissingPort } from "./missing-port";
 import { nameIn } from "./names";
 
 const CLUSTER = literal(text(/^[a-z0-9-]+$/, "the name of a cluster: lowercase letters, digits, and dashes", "prod"));
@@ -33,7 +33,7 @@ export class ImportedCluster extends Construct implements IMesosCluster {
   public addApplication(constructId: string, { taskRoleName, ...options }: ClusterApplicationOptions): MarathonApplication {
     const props = applicationProps(`${this.node.path}/${constructId}`, `${this.teamName}/${nameIn(this, constructId)}`, options);
     const application = this.releases.addApplication(this, constructId, props, taskRoleName);
-    warnAboutOneInstance(application, options);
+    markAddedApplication(application, options);
     warnAboutMissingPort(application, options);
     return application;
   }

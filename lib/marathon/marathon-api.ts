@@ -170,6 +170,7 @@ function apiOn(
     options,
     principal,
     isClosed,
+    isHardened: masters._security.closed?.isEnforced ?? isClosed,
     proxies: [],
     routing: new Routing(),
     bridgeName: options.mesosBridgeName,

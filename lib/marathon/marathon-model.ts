@@ -103,6 +103,8 @@ export function resolveMarathon(path: string, props: MarathonSettings, cluster: 
   const httpsPort = checkApiPort(path, "httpsPort", props.httpsPort ?? 8443, "Marathon", cluster);
   const plugins = props.plugins && resolvePlugins(path, framework.serviceName, props.plugins);
   const { launchQueueRequestTimeout = cluster.kept === undefined ? LAUNCH_QUEUE_TIMEOUT : undefined } = options;
+  // It is what Marathon does anyway, and some start scripts would expand it as a wildcard.
+  const mesosRole = options.mesosRole === "*" ? undefined : options.mesosRole;
 
   return {
     ...framework,
@@ -117,7 +119,11 @@ export function resolveMarathon(path: string, props: MarathonSettings, cluster: 
     secretVariables: secretVariables(path, props),
     plugins,
     options: [
-      ...resolveMarathonOptions(path, { mesosUser: cluster.taskUser ?? "root", ...options, launchQueueRequestTimeout }, version),
+      ...resolveMarathonOptions(
+        path,
+        { mesosUser: cluster.taskUser ?? "root", ...options, launchQueueRequestTimeout, mesosRole },
+        version,
+      ),
       ...(framework.zkAuthentication === undefined ? [{ name: "zk", value: zooKeeper.zkUrl }] : []),
       { name: "framework_name", value: framework.frameworkName },
       { name: "http_port", value: String(httpPort) },

@@ -162,11 +162,15 @@ export interface MarathonServiceOptions extends FrameworkOptions {
    * replaces this rule. A release adds one instance at a time, or a tenth of a large application, and rolls back if it fails. Tasks have 10
    * seconds to stop. An application without `healthChecks` gets a TCP check if it has a route or a port mapping, or if `cmd` contains `$PORT0`.
    *
+   * An application with an HTTP health check or an HTTP route, and without volumes, has two instances. An image with the tag `latest` is pulled at
+   * each start, unless the application has a volume. HTTP and TCP checks run every 10 seconds. Files keep Marathon's values for these three.
+   *
    * A zone gets at most half of `instances`. So a new number is a release, scaling by hand stops at that limit, and half of the instances wait
    * while only one zone has room. An application with `autoscaled`, or whose `instances` is known only after apply, does not spread.
    *
    * An application with data neither spreads nor rolls back. It has a minute to stop, failed health checks do not kill it, and its persistent
-   * volumes avoid agents that lose their disks. A writable `hostPath` counts as data if a constraint selects the `hostname`.
+   * volumes avoid agents that lose their disks. It gets no default route unless it has an HTTP check or labels for a proxy.
+   * A writable `hostPath` counts as data if a constraint selects the `hostname`, or if a server has `routes` without one for HTTP.
    *
    * @default true
    */

@@ -4,6 +4,7 @@ import { FrameworkDeployment } from "../frameworks/framework-deployment";
 import { ApiPort, endpointsOf } from "../frameworks/framework-model";
 import { FrameworkAttributes } from "../frameworks/framework-props";
 import { IMesosMasters } from "../mesos/cluster";
+import { guardResilience } from "../migrations/application-defaults";
 import { IClusterNetwork } from "../network/cluster-network";
 import { Connections, IConnectable } from "../network/security-groups/connections";
 import { createSecurityGroup } from "../nodes/component-nodes";
@@ -32,7 +33,7 @@ export interface IMarathonService extends IConstruct, IConnectable {
   /** Masters that the framework registers with. */
   readonly masters: IMesosMasters;
 
-  /** API URL of each instance, such as `http://marathon-1.example.com:8080`. With `options.disableHttp`, it starts with `https://`. */
+  /** API URL of each instance, such as `http://marathon-1.example.com:8080`. With `tls`, it starts with `https://`. */
   readonly endpoints: string[];
 
   /** Port in `endpoints`. */
@@ -180,6 +181,9 @@ export class MarathonService extends Construct implements IMarathonService {
     // For applications, Traefik, metrics, and operators.
     const api = describeMarathonApi(this, this.nodes, model, settings.props, deployment.closed !== undefined);
     this._api = api;
+    if (props.resilientApplications === undefined) {
+      guardResilience(this, () => (api?.routing.applications ?? []).length > 0);
+    }
     this._version = model.packages.version;
     this._readOnlyApi = settings.readOnlyApi;
     this._metrics = describeMetrics(deployment, this.connections, settings);
@@ -210,7 +214,7 @@ export class MarathonService extends Construct implements IMarathonService {
   }
 
   /**
-   * API URL of each instance, in the order of the machines, such as `http://marathon-1.example.com:8080`. With `options.disableHttp`, it starts
+   * API URL of each instance, in the order of the machines, such as `http://marathon-1.example.com:8080`. With `tls`, it starts
    * with `https://`.
    */
   public get endpoints(): string[] {

@@ -19,14 +19,6 @@ export function warnAboutMarathon(service: MarathonService, { model, props, secr
       "sentry has no effect, because Marathon never starts its appender for Sentry; remove it, and collect errors with logstash",
     );
   }
-  // Clients cannot simply move to HTTPS: they have never verified this certificate, and firewalls can block its port.
-  if (props.httpCredentials !== undefined && props.tls !== undefined && model.apiPorts[0].scheme === "http") {
-    warn(
-      service,
-      "marathon-over-http",
-      "the password of httpCredentials is sent unencrypted despite tls, because Traefik and all other users of `endpoints` connect to the HTTP port; set options.disableHttp, and give Traefik your CA in marathonTls.ca",
-    );
-  }
   warnAll(service, javaOptsWarnings(managedOptions(nodes._machines.outbound), props.javaOpts));
   warnAll(service, marathonLog(model).warnings);
 

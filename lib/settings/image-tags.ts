@@ -1,5 +1,6 @@
-/** Finds the names of images that an unset variable leaves behind. */
+/** Reads the tags of images, and finds those that an unset variable leaves behind. */
 import { ConfigurationError, ErrorDetails } from "../core/errors";
+import { Token } from "../core/terraform";
 import { WarningDetails, withId } from "../core/warning-ids";
 import { invalidImageName } from "./image-names";
 
@@ -25,6 +26,16 @@ export function imageTagWarning(property: string, image: string | undefined): Wa
     withId("empty-image-tag", emptyTag(property, image) ?? unset) ??
     withId("invalid-image-name", invalidImageName(property, image))
   );
+}
+
+/**
+ * Whether an image has the tag `latest`, or no tag. Mesos pulls only names that an agent lacks, so each agent would keep the version that it
+ * pulled first.
+ */
+export function isLatest(image: string): boolean {
+  const name = image.replace(/^.*\//, "");
+  // A reference can contain a tag.
+  return name.endsWith(":latest") || !(/[:@]/.test(name) || Token.isUnresolved(name));
 }
 
 export function emptyTagDetails(property: string): ErrorDetails {

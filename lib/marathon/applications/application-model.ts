@@ -1,6 +1,7 @@
 import { ConfigurationError } from "../../core/errors";
 import { Secret } from "../../machine/secrets/secret";
 import { isUnresolved } from "../../machine/unresolved";
+import { orOpenCluster } from "../../mesos/closed/open-choice";
 import { mebibytes, number, seconds, text } from "../../settings/value-types";
 import { Json, JsonObject } from "../../workloads/definitions/definition-catalogue";
 import { checkTextMaps, DefinitionWriter, omitUndefined } from "../../workloads/definitions/definition-writer";
@@ -10,19 +11,13 @@ import { hasLastingVolume } from "../volumes/keeps-data";
 import { CATALOGUE } from "./application-catalogue";
 import { MarathonPortDefinition } from "./application-fields";
 import { MarathonApplicationOptions } from "./application-options";
+import { ApplicationOptions, completeApplication, CompletedApplication, namesNoNetwork } from "./complete-application";
 import { containerFields } from "./container-definition";
 import { checkDefinition, checkHealthChecks, checkReadiness, healthCheckDefinition } from "./health-definition";
 import { checkLaunchDelay } from "./launch-delay";
 import { MarathonNetwork } from "./network";
 import { applicationWorkload, isPinnedByVolume, Workload } from "./placement/workload";
-import {
-  canSpread,
-  ReleaseDefaults,
-  releaseDefaults,
-  Resilience,
-  spreadOverZones,
-  withResilientDefaults,
-} from "./resilient-defaults";
+import { canSpread, ReleaseDefaults, releaseDefaults, Resilience, spreadOverZones } from "./resilient-defaults";
 import { Proxy } from "./routes/proxies";
 import { withRouteLabels } from "./routes/route-labels";
 import { resolveRoutes, resolveTcpRoutes } from "./routes/route-model";
@@ -43,6 +38,8 @@ export interface MarathonCapabilities {
   groupCount?(workload: Workload, field: string): Json | undefined;
   /** Set with `resilientApplications`. */
   readonly resilience?: Resilience;
+  /** Whether the agents have the firewall of a hardened cluster. */
+  readonly isHardened?: boolean;
 }
 
 /** An application as a version of Marathon reads it. */
@@ -59,6 +56,8 @@ export interface ApplicationModel {
   readonly release?: ReleaseDefaults;
   /** Whether `resilientApplications` spreads it if its agents are in several zones. */
   readonly canSpread?: boolean;
+  /** Undefined for a pod. */
+  readonly completed?: CompletedApplication;
 }
 
 /** One part of a path. It can have several names with dots between them. */
@@ -98,31 +97,38 @@ export function checkApplicationMaps(path: string, options: Partial<MarathonAppl
  */
 export function resolveApplication(
   path: string,
-  options: MarathonApplicationOptions & { readonly autoscaled?: boolean },
+  options: ApplicationOptions,
   marathon: MarathonCapabilities,
   dependencies: readonly string[] = [],
 ): ApplicationModel {
-  const { resilience } = marathon;
-  if (resilience === undefined) {
-    return resolveAsGiven(path, options, marathon, dependencies);
+  const { version, resilience, isHardened = false } = marathon;
+  if (isHardened && options.requirePorts === true && namesNoNetwork(options)) {
+    throw new ConfigurationError(path, {
+      what: `requirePorts of the application ${options.id} requires the network of the machine, which a Docker container must name in a hardened cluster`,
+      fix: orOpenCluster("use container.portMappings with hostPort, or set networks: [MarathonNetwork.host()]"),
+    });
   }
 
-  const complete = withResilientDefaults(options);
-  const application = resolveAsGiven(path, complete, marathon, dependencies);
+  const completed = completeApplication(options, { version, isResilient: resilience !== undefined, isHardened });
+  const application = writeApplication(path, completed, marathon, dependencies);
+  if (resilience === undefined) {
+    return application;
+  }
   return {
     ...application,
-    definition: spreadOverZones(application, resilience, complete),
-    release: releaseDefaults(complete),
-    canSpread: canSpread(complete),
+    definition: spreadOverZones(application, resilience, completed),
+    release: releaseDefaults(completed, application.definition),
+    canSpread: canSpread(completed),
   };
 }
 
-function resolveAsGiven(
+function writeApplication(
   path: string,
-  options: MarathonApplicationOptions,
+  completed: CompletedApplication,
   marathon: MarathonCapabilities,
   dependencies: readonly string[],
 ): ApplicationModel {
+  const { options, kind } = completed;
   const { version } = marathon;
   const id = checkApplicationId(path, "an application", options.id);
   const writer = new DefinitionWriter(path, `the application ${id}`, { name: "Marathon", version, catalogue: CATALOGUE });
@@ -162,7 +168,7 @@ function resolveAsGiven(
   const connectsTo = [...new Set(dependencies)].flatMap((dependency) => contents?.tcpAddressesOf(dependency) ?? []);
   const env = writer.environment(options) as JsonObject | undefined;
   const capacity = strategy?.minimumHealthCapacity as number | undefined;
-  const workload = { ...applicationWorkload(options, marathon.bridgeName, capacity), routes, tcpRoutes, connectsTo };
+  const workload = { ...applicationWorkload(options, kind, marathon.bridgeName, capacity), routes, tcpRoutes, connectsTo };
 
   const definition = writer.write("", options, {
     resourceLimits: resourceLimits(writer, options),
@@ -193,6 +199,7 @@ function resolveAsGiven(
     dependencies,
     workload,
     secrets: Object.values(options.secretEnv ?? {}),
+    completed,
   };
 }
 

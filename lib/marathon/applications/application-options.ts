@@ -80,12 +80,14 @@ export interface MarathonApplicationSettings extends ApplicationFields {
   /**
    * Networks: the network of the machine, a bridge, or named networks. More than one named network requires Marathon 1.5.
    *
-   * @default [MarathonNetwork.host()]
+   * @default - a bridge for an image with `container.portMappings`, and for every container of the Docker engine in a hardened cluster.
+   * Otherwise, the network of the machine
    */
   readonly networks?: MarathonNetwork[];
 
   /**
-   * Ports in the network of the machine. Instances read them from `$PORT0`, `$PORT1`, and so on.
+   * Ports in the network of the machine. Instances read them from `$PORT0`, `$PORT1`, and so on. In the default bridge of a hardened
+   * cluster, each becomes a mapping from port 0 to port 0, which keeps these variables.
    *
    * @default - one port that the machine assigns; none in other networks, which use `container.portMappings`
    */
@@ -103,14 +105,15 @@ export interface MarathonApplicationSettings extends ApplicationFields {
    * Mesos checks the same port, and otherwise at its timeout. It only warns if some agents are existing hosts or imported, and
    * for an application in its agent's network that has only its default name.
    *
-   * @default - Traefik follows `labels`, or routes the application's name to its first port
+   * @default - Traefik follows `labels`, or routes the application's name to its first port. With `resilientApplications`, an application
+   * with data gets no route, unless it has an HTTP check
    */
   readonly routes?: MarathonRoute[];
 
   /**
    * Health checks. A deployment waits until all instances pass them.
    *
-   * @default - none; a running instance is healthy
+   * @default - with `resilientApplications`, a TCP check for a server. Otherwise, a running instance is healthy
    */
   readonly healthChecks?: MarathonHealthCheck[];
 
@@ -158,10 +161,10 @@ export interface MarathonApplicationSettings extends ApplicationFields {
   readonly fetch?: MarathonFetch[];
 
   /**
-   * How a deployment replaces instances. At an election during a release, Marathon kills an old instance for each additional one, which by
-   * default means all. To lose only one of two or more instances, set `maximumOverCapacity` to 1.5 divided by `instances`.
+   * How a deployment replaces instances. At an election during a release, Marathon kills an old instance for each additional one, which with
+   * its own default means all. To lose only one of two or more instances, set `maximumOverCapacity` to 1.5 divided by `instances`.
    *
-   * @default - it starts all new instances before it stops old ones
+   * @default - with `resilientApplications`, one instance at a time, or a tenth. Otherwise, all new instances start before old ones stop
    */
   readonly upgradeStrategy?: MarathonUpgradeStrategy;
 

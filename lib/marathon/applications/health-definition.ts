@@ -17,7 +17,8 @@ export const ONLY_OF: ReadonlyArray<readonly [keyof MarathonHealthCheck, readonl
   ["ipProtocol", [MESOS_HTTP, MESOS_HTTPS, MESOS_TCP]],
 ];
 
-const MESOS_CHECKS = ">=1.4.0";
+/** Versions of Marathon that let Mesos check a port. */
+export const MESOS_CHECKS = ">=1.4.0";
 
 function protocolOf(writer: DefinitionWriter, { protocol, command }: MarathonHealthCheck): MarathonHealthCheckProtocol {
   return protocol ?? (command !== undefined ? COMMAND : writer.supports(MESOS_CHECKS) ? MESOS_HTTP : HTTP);

@@ -8,3 +8,4 @@ export { MarathonDeploymentOptions, MarathonFileOptions } from "./marathon-deplo
 export * from "./groups/marathon-group";
 export * from "./network";
 export * from "./routes/route-options";
+export { MarathonApplicationShortForms } from "./short-forms";

@@ -17,6 +17,7 @@ import { MarathonApplicationOptions } from "./application-options";
 import { deploy, fileOptions, MarathonDeploymentOptions, MarathonFileOptions } from "./marathon-deployment";
 import { withReleaseCommand } from "./release-command";
 import { firstTcpHost, firstUrl } from "./routes/application-urls";
+import { expandShortForms, MarathonApplicationShortForms, warnAboutMissingPort } from "./short-forms";
 
 /** An application of a Marathon service: one of the library's, or an existing one. */
 export interface IMarathonApplication extends IConstruct {
@@ -37,7 +38,8 @@ export interface MarathonApplicationAttributes {
 }
 
 /** Properties of an application. */
-export interface MarathonApplicationProps extends MarathonApplicationOptions, MarathonDeploymentOptions {
+export interface MarathonApplicationProps
+  extends MarathonApplicationOptions, MarathonApplicationShortForms, MarathonDeploymentOptions {
   /** The Marathon service that runs the application. Its machines need `access`, because one of them deploys the application. */
   readonly marathon: IMarathonService;
 
@@ -82,6 +84,7 @@ export interface MarathonApplicationProps extends MarathonApplicationOptions, Ma
  * @see https://mesosphere.github.io/marathon/docs/application-basics.html
  * @example
  * new MarathonApplication(stack, "Web", { marathon, id: "/web", cmd: "exec python3 -m http.server $PORT0" });
+ * new MarathonApplication(stack, "Shop", { marathon, id: "/shop", image: "nginx:1.27", port: 80, healthCheckPath: "/" });
  */
 export class MarathonApplication extends Construct implements IMarathonApplication {
   /**
@@ -152,6 +155,12 @@ export class MarathonApplication extends Construct implements IMarathonApplicati
    */
   public readonly _deployed: TerraformResource;
 
+  /**
+   * The definition with all defaults.
+   * @internal
+   */
+  public readonly _settings: MarathonApplicationOptions;
+
   private readonly needs: TaskNeeds;
   private role?: TaskRole;
   private readonly findUrl: () => string;
@@ -167,12 +176,15 @@ export class MarathonApplication extends Construct implements IMarathonApplicati
     const { path } = this.node;
     const api = requireApi(this, marathon);
     const { dependencies: fromFile = [] } = filePartsOf(props);
+    warnAboutMissingPort(this, props);
+    props = expandShortForms(path, props);
     const application = resolveApplication(path, withReleaseCommand(path, props, api.version), api, [
       ...dependencies.map(({ applicationId }) => applicationId),
       ...fromFile,
     ]);
     checkValue(path, { id: application.id }, ADDRESS);
     this.applicationId = application.id;
+    this._settings = application.completed?.options ?? props;
     this.findUrl = () => firstUrl(this, api, application.workload);
     this.findHost = () => firstTcpHost(this, api, application.workload);
     api.contents.addApplication(path, application.id);

@@ -5,8 +5,10 @@ import type { Duration } from "../../core/duration";
 import { ITerraformDependable, TerraformResource, TerraformStack } from "../../core/terraform";
 import { Secret } from "../../machine/secrets/secret";
 import { IMesosAgentPool } from "../../mesos/cluster";
+import { guardApplicationDefaults } from "../../migrations/application-defaults";
 import { wholeSeconds } from "../../settings/value-types";
 import { JsonObject } from "../../workloads/definitions/definition-catalogue";
+import { FROM_FILE } from "../../workloads/definitions/file-properties";
 import { Deployment } from "../../workloads/framework-api";
 import { KeptAccess } from "../../workloads/needs/kept-access";
 import { provideNeeds } from "../../workloads/needs/provide-needs";
@@ -20,6 +22,7 @@ import { dataWarnings } from "../volumes/data-warnings";
 import { comparison } from "./application-catalogue";
 import { ApplicationModel } from "./application-model";
 import { autoscalerWarning } from "./autoscaler-warning";
+import { canRunTwice, CompletedApplication, namesNoNetwork } from "./complete-application";
 import { definitionInput, DefinitionKind, inOrderOfIds, NOUNS } from "./definition-input";
 import { hasForeignFirewall } from "./foreign-firewall";
 import { checkWorkload, requirementsWithRoles } from "./placement/workload-checks";
@@ -213,6 +216,8 @@ export function deploy(
     seconds,
   );
 
+  parts.flatMap(({ completed }) => completed ?? []).forEach((completed) => guardDefaults(scope, marathon, api, completed));
+
   for (const { workload, definition: part } of parts) {
     warnWithoutSecretStore(scope, marathon, workload.subject, part);
     checkWorkload(scope, api, workload);
@@ -284,4 +289,15 @@ export function deploy(
     }),
   );
   return { step, needs };
+}
+
+function guardDefaults(scope: Construct, marathon: IMarathonService, api: MarathonApi, completed: CompletedApplication): void {
+  const { given, options, kind } = completed;
+  guardApplicationDefaults(scope, marathon, {
+    given,
+    options,
+    isFromFile: FROM_FILE in given,
+    canRunTwice: canRunTwice(given, kind),
+    leavesHostNetwork: api.isHardened === true && namesNoNetwork(given) && (given.container?.portMappings ?? []).length === 0,
+  });
 }

@@ -11,8 +11,13 @@ export interface DockerTask {
   readonly parameters?: ReadonlyArray<{ readonly key: string; readonly value: string }>;
 }
 
-function valuesOf({ parameters = [] }: DockerTask, ...keys: string[]): string[] {
+function valuesOf({ parameters = [] }: Pick<DockerTask, "parameters">, ...keys: string[]): string[] {
   return parameters.flatMap(({ key, value }) => (keys.includes(key) ? value : []));
+}
+
+/** Whether a parameter chooses the network of a container. */
+export function namesDockerNetwork(docker: Pick<DockerTask, "parameters">): boolean {
+  return valuesOf(docker, "net", "network").length > 0;
 }
 
 /** The network of a container, as Docker names it. A parameter overrides the definition's networks. */
@@ -22,7 +27,7 @@ export function dockerNetworkOf(task: DockerTask): string {
 
 /**
  * Warns about a container that the firewall of a hardened cluster takes for root of the machine. Mesos passes no user to Docker, and a forced user
- * or network would break images that need root or the machine's ports.
+ * would break images that need root.
  */
 export function dockerRootWarning(
   { closed }: SecurityModel,

@@ -52,7 +52,7 @@ export interface MetronomeJobSettings extends JobFields {
   /**
    * Networks: the network of the machine, a bridge, or named networks. Since Metronome 0.6.42.
    *
-   * @default - the network of the machine; with `docker`, the default network of the Docker engine
+   * @default - the network of the machine. With `docker` in a hardened cluster, a bridge
    */
   readonly networks?: MetronomeNetwork[];
 

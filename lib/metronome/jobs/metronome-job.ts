@@ -22,6 +22,7 @@ import { CATALOGUE } from "./job-catalogue";
 import { checkGpus, checkTasks, describeTasks, warnAboutSchedule } from "./job-checks";
 import { readJob, unwrapJob } from "./job-file";
 import { checkJobMaps, resolveJob } from "./job-model";
+import { withJobNetwork } from "./job-network";
 import { MetronomeJobOptions } from "./job-options";
 
 /** A job of a Metronome service: one of the library's, or an existing one. */
@@ -184,6 +185,7 @@ export class MetronomeJob extends Construct implements IMetronomeJob {
     const { path } = this.node;
     const api = requireApi(this, metronome);
     const { version } = api;
+    props = withJobNetwork(this, props, metronome.masters, version);
 
     const { dependencies: fromFile = [], keepsSchedule } = filePartsOf(props);
     const jobIds = [...dependencies.map(({ jobId }) => jobId), ...fromFile];

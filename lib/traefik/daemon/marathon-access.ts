@@ -1,9 +1,11 @@
 import { Construct } from "constructs";
 import { checkLater, Findings } from "../../core/check-later";
 import { ReadOnlyApi } from "../../marathon/read-only-api";
+import { guardTraefikProxy } from "../../migrations/marathon-options";
 import { ConnectionRule } from "../../network/security-groups/connection-rule";
 import { Connections } from "../../network/security-groups/connections";
 import { Port } from "../../network/security-groups/port";
+import { BUILT_IN_ACCESS } from "../../nodes/defaults/built-in-defaults";
 import { INodes } from "../../nodes/nodes";
 import { FrameworkSecrets, shareRole } from "../../workloads/secrets/framework-secrets";
 import { TraefikDiscoveryProps } from "../traefik-props";
@@ -22,6 +24,9 @@ export class MarathonAccess {
     this.secrets = FrameworkSecrets.of(props.marathon);
     this.proxy = closeTraefik(scope, nodes, props) ?? this.installProxy();
     this.secrets.waitFor(nodes._machines.rollout?.lastSteps ?? []);
+    if (this.secrets.holder !== undefined && this.secrets.holder.readyForSecrets === undefined) {
+      this.checkDefaultProxy(this.secrets.holder.nodes);
+    }
   }
 
   /** The settings of the connection. */
@@ -55,6 +60,28 @@ export class MarathonAccess {
     }
     instances?._machines.add({ role: api.role });
     return api;
+  }
+
+  /** Without secrets, only the default of `readyForSecrets` hides fields from Traefik. */
+  private checkDefaultProxy(instances: INodes): void {
+    const { scope, nodes, secrets } = this;
+    const { marathon, template } = this.props;
+    const readsVariables = {
+      what: `template reads .Env, but ${marathon.node.path} hides the variables of applications from Traefik`,
+      fix: "set readyForSecrets: false on Marathon, or use labels in the template",
+    };
+    checkLater(scope, () => ({ errors: /\.Env\b/.test(template ?? "") && !secrets.isUsed ? [readsVariables] : [] }));
+
+    const isUpdated = [nodes, instances].every(({ _machines: { isInAws, access } }) => {
+      return isInAws && access !== undefined && access !== BUILT_IN_ACCESS;
+    });
+    const facts = {
+      construct: scope,
+      hasTemplate: template !== undefined,
+      isClosed: this.proxy?.closed !== undefined,
+      isUpdated,
+    };
+    guardTraefikProxy(marathon, facts, () => secrets.isUsed);
   }
 
   /** Finds the ways around the proxy. In a hardened cluster, authentication and the firewall of the machines block them. */

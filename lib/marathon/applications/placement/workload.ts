@@ -1,10 +1,9 @@
 import { ErrorDetails } from "../../../core/errors";
 import { DockerTask } from "../../../mesos/security/docker-root";
-import { isHttpCheck } from "../../../settings/http-check";
 import { AgentRequirements, cniNetworksOf } from "../../../workloads/placement/matching-agents";
 import { VolumeNeeds } from "../../../workloads/placement/matching-disks";
 import { isolatorsIf, NeededIsolator } from "../../../workloads/placement/needed-isolators";
-import { keepsData } from "../../volumes/keeps-data";
+import type { ApplicationKind } from "../application-kind";
 import { MarathonApplicationOptions, MarathonContainer, MarathonVolume } from "../application-options";
 import { MarathonContainerType } from "../field-types";
 import { RouteModel, TcpRouteModel } from "../routes/route-model";
@@ -21,8 +20,8 @@ export interface Workload extends AgentRequirements {
   readonly tcpRoutes?: readonly TcpRouteModel[];
   /** The TCP routes of its dependencies. Undefined for a pod, which cannot have any. */
   readonly connectsTo?: readonly TcpAddress[];
-  /** Whether a health check or a readiness check shows that it speaks HTTP. */
-  readonly hasHttpCheck?: boolean;
+  /** Whether it keeps data, and nothing suggests that it speaks HTTP. */
+  readonly isDatabase?: boolean;
   readonly role?: string;
   readonly acceptedResourceRoles?: readonly string[];
   /** Whether agents must offer a port that Marathon assigns from its range for services. */
@@ -41,6 +40,7 @@ export interface Workload extends AgentRequirements {
 /** @param minimumHealthCapacity of the upgrade strategy that Marathon gets */
 export function applicationWorkload(
   options: MarathonApplicationOptions,
+  { data, isDatabase }: ApplicationKind,
   bridgeName?: string,
   minimumHealthCapacity = 1,
 ): Workload {
@@ -58,7 +58,8 @@ export function applicationWorkload(
     subject: `the application ${id}`,
     instances,
     labels,
-    keepsData: keepsData(options),
+    keepsData: data !== undefined,
+    isDatabase,
     image,
     imageNames: docker === undefined || docker.pullConfig !== undefined ? [] : [docker.image],
     resources: {
@@ -72,7 +73,6 @@ export function applicationWorkload(
     ports: ports.filter((port) => port !== 0),
     requiresServicePort: required.includes(0),
     portCount: (hasOwnNetwork ? portMappings : portDefinitions).length,
-    hasHttpCheck: [...(options.healthChecks ?? []), ...(options.readinessChecks ?? [])].some(isHttpCheck),
     hasHostPorts: portMappings.some(({ hostPort }) => hostPort !== undefined),
     network: networks[0]?._name,
     dockerTask: image === "docker" ? { ...docker, hasOwnNetwork, volumes } : undefined,
@@ -104,11 +104,9 @@ export function hasPersistentVolume({ volumes = [] }: Workload): boolean {
   return volumes.length > 0;
 }
 
-/** Whether an application keeps data, and nothing in its definition suggests that it speaks HTTP. Traefik still gives it a default route. */
-export function isUnroutedDatabase(application: Workload): boolean {
-  const { routes, labels, hasHttpCheck } = application;
-  const hasProxyLabels = Object.keys(labels).some((name) => /^(traefik\.|HAPROXY_\d+_VHOST)/.test(name));
-  return hasPersistentVolume(application) && routes === undefined && hasHttpCheck !== true && !hasProxyLabels;
+/** Without `resilientApplications`, Traefik still gives such a database a default route. The library neither lists nor opens it. */
+export function isUnroutedDatabase({ isDatabase, routes }: Workload): boolean {
+  return isDatabase === true && routes === undefined;
 }
 
 function isolatorsOf({ volumes = [], linuxInfo = {} }: MarathonContainer): NeededIsolator[] {
