@@ -30,7 +30,7 @@ const MAY_IMPORT = {
   properties: ["core", "terraform"],
   record: ["core", "contracts", "terraform"],
   migrations: [...PURE_BASE, "terraform", "record"],
-  remote: [...PURE_BASE, "terraform", "migrations"],
+  remote: [...PURE_BASE, "terraform", "record", "migrations"],
   network: [...BASE, "record", "migrations"],
   nodes: [...BASE, "cloud-init", "in-place-update", "packages", "record", "migrations", "remote", "network"],
   "archive-builder": [...ON_NODES, "cloud-init"],

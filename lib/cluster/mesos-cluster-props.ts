@@ -45,6 +45,15 @@ export interface MesosClusterProps {
   readonly trial?: boolean;
 
   /**
+   * Whether plans refuse to delete the cluster's stack: by a destroy, by a targeted destroy of a machine, or by the removal of its code.
+   *
+   * With `false`, a destroy works at once, and removing the code works after one deployment.
+   *
+   * @default - true, unless this is a `trial`
+   */
+  readonly deletionProtection?: boolean;
+
+  /**
    * Sends the output of applications and jobs in the Docker engine to CloudWatch Logs, with a log group for each. `{}` keeps it for 30 days.
    * Setting it restarts these applications, but no agent. Synthesis warns about tasks without Docker. Terraform never deletes the groups.
    *

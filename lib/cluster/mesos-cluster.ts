@@ -219,11 +219,11 @@ export class MesosCluster extends Construct implements IMesosCluster {
     ClusterNames.of(this).byId.set("Masters", name);
     return new MesosMasters(this, "Masters", {
       cluster: name,
+      deletionProtection: this.props.deletionProtection ?? this.props.trial !== true,
       ...options,
       taskLogs: taskLogs ?? options?.taskLogs,
       agentDefaults: {
         instanceType: this.size.instanceType,
-        zoneAware: true,
         docker: DockerEngine.distribution(),
         ...options?.agentDefaults,
       },

@@ -96,6 +96,7 @@ export class MesosFramework extends Construct implements IConnectable {
       serialUpdates: model.fqdns.length > 1 ? `instances of ${id}` : undefined,
       connections: this.connections,
       volumes: this.claimVolume(model),
+      deletionProtection: () => masters._deletionProtection === true,
       connectsTo: [masters._nodes, masters.zooKeeper._nodes],
     });
 

@@ -51,6 +51,9 @@ export interface IMesosMasters extends IConstruct, IConnectable {
   readonly _scheme?: string;
 
   /** @internal */
+  readonly _deletionProtection?: boolean;
+
+  /** @internal */
   readonly _facts?: MastersFacts;
 
   /** @internal */

@@ -1,7 +1,9 @@
 import { Construct } from "constructs";
 import { Route53Zone } from "../core/aws";
 import { TerraformResource } from "../core/terraform";
+import { watchRecord } from "../migrations/stack-age";
 import { acceptedLosses, howToConsent, lossName } from "../record/consent";
+import { DeletionProtection } from "../record/deletion-protection";
 import { StackRecord } from "../record/stack-record";
 import { UpgradeGuard } from "../record/upgrade-guard";
 import { terraformAddress } from "../terraform/dependencies";
@@ -25,6 +27,9 @@ export function protectNames(network: IClusterNetwork, resource: TerraformResour
   protectedBy.add(record);
   record.storeAt({ network, resource, tags });
   UpgradeGuard.of(record).createIn(record);
+  watchRecord(record);
+  // The stack needs the provider configuration even after its last machine has left.
+  DeletionProtection.of(record);
 
   const { domainName, subnetIds } = network;
   const isZone = resource instanceof Route53Zone;

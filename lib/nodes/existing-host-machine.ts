@@ -12,6 +12,7 @@ import { OutboundSettings } from "../machine/outbound";
 import { Architecture, placeholder } from "../machine/placeholders";
 import { withUpstartJobs } from "../machine/services/upstart";
 import { usesApt } from "../machine/software/repository-files";
+import { SETUP_MARK, watchSetup } from "../migrations/stack-age";
 import { NetworkContext } from "../network/network-context";
 import { registerHostname } from "../network/unique-names";
 import { MachineAccess } from "../remote/machine-access";
@@ -104,9 +105,12 @@ export class ExistingHostMachine extends Construct implements Machine {
       // A check that has passed says nothing about a different configuration.
       triggers: () => ({
         ...this.identity,
-        ...(isAdopted && { checked: changeDigest(JSON.stringify(rolloutTriggers(this.builder.config))) }),
+        ...(isAdopted ? { checked: changeDigest(JSON.stringify(rolloutTriggers(this.builder.config))) } : SETUP_MARK),
       }),
     }).resource;
+    if (!isAdopted) {
+      watchSetup(this.resource);
+    }
     this.descriptionTrigger = addDescription(this, this.builder, this.resource, {
       setUp: (config) => ({ commands: keyCommandLines(keyDownloads(config)), firstUnits: [] }),
       known: () => this.builder.references,

@@ -13,6 +13,7 @@ import { SecretReference } from "../machine/secrets/secret";
 import { protectNames } from "../network/network-assets";
 import { NetworkContext } from "../network/network-context";
 import { ComponentSecurityGroup } from "../network/security-groups/component-security-group";
+import { DeletionProtection } from "../record/deletion-protection";
 import { MachineAccess } from "../remote/machine-access";
 import { anyOf, ManagementHost, RemoteTarget } from "../remote/management-host";
 import { addDependency } from "../terraform/dependencies";
@@ -284,6 +285,7 @@ export class MachineSet {
     role,
     connections,
     volumes = [],
+    deletionProtection,
     serialUpdates,
     leaderLast = false,
     hooks = {},
@@ -303,6 +305,9 @@ export class MachineSet {
     this.startAfter(connections === undefined ? [] : ComponentSecurityGroup.outboundRulesOf(connections));
     volumes.forEach((volume) => this.aws?.volumes.add(role.name, volume));
     protectVolumes(role.name, this, volumes);
+    if (deletionProtection !== undefined && volumes.length > 0 && this.isInAws) {
+      DeletionProtection.of(this.nodes).addData(deletionProtection);
+    }
     this.aws?.fitUserData(userFiles);
     this.allow(permissions);
 

@@ -6,11 +6,11 @@ import { KNOWN_AFTER_APPLY, SoftwareList } from "../contracts/software/software-
 import { Lazy, TerraformLocal, TerraformResource } from "../core/terraform";
 import { TOKEN } from "../core/tokens";
 import { SecretReference } from "../machine/secrets/secret";
+import { recordVersion } from "../record/deployed-version";
 import { providerName } from "../terraform/aws-provider";
 import { terraformAddress } from "../terraform/dependencies";
 import { listRepeatedSteps } from "../terraform/repeated-steps";
 import { renderTemplate } from "../terraform/template";
-import { recordVersion } from "../terraform/version-output";
 
 /**
  * Adds the manifest as a local value, which is not part of the state. `Testing.synth()` would remove a comment.

@@ -13,6 +13,8 @@ export interface NodeComponent {
   readonly connections?: Connections;
   /** Volumes that persist when instances are replaced. */
   readonly volumes?: readonly VolumeRequest[];
+  /** Whether its `volumes` keep the stack from being deleted. Called during synthesis. */
+  readonly deletionProtection?: () => boolean;
   /** Name of a component with a quorum or a leader, such as `ZooKeeper`, whose machines are updated one at a time. */
   readonly serialUpdates?: string;
   /** Whether a rolling update takes the machine of the component's leader last. */

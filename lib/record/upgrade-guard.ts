@@ -10,12 +10,19 @@ import { local } from "./comparison";
 import { acceptedLosses, howToConsent, lossName } from "./consent";
 import type { Condition } from "./stack-record";
 
-/** A way in which version 0.5.0 changed the meaning of a construct's properties. */
+/** A way in which a release changed the meaning of a construct's properties. */
 export interface ChangedDefault {
   /** Completes "The construct would". */
   readonly effect: string;
   /** The code that keeps the earlier meaning. */
   readonly property: string;
+}
+
+/** The changed defaults of one construct. */
+export interface ChangedDefaults {
+  readonly owner: IConstruct;
+  /** Called during synthesis. */
+  readonly find: () => readonly ChangedDefault[];
 }
 
 /** What some fixed machines reveal about the versions that have deployed their stack. */
@@ -40,7 +47,7 @@ export class UpgradeGuard {
     return attach(stack, STATE, () => new UpgradeGuard(stack));
   }
 
-  private readonly sources: Array<{ readonly owner: IConstruct; readonly find: () => readonly ChangedDefault[] }> = [];
+  private readonly sources: ChangedDefaults[] = [];
   private readonly evidence: VersionEvidence[] = [];
 
   private constructor(private readonly stack: TerraformStack) {}
@@ -72,25 +79,11 @@ export class UpgradeGuard {
   }
 
   private refusal(): Condition[] | undefined {
-    const changes = this.sources
-      .map(({ owner, find }) => ({ owner, consent: lossName(owner, "new-defaults"), found: find() }))
-      .filter(({ consent, found }) => found.length > 0 && !acceptedLosses().includes(consent));
-    if (changes.length === 0) {
-      return undefined;
-    }
-
-    const lines = changes.flatMap(({ owner, found }) =>
-      found.map(({ effect, property }) => `  - ${owner.node.path} would ${effect}. To prevent that, set:\n      ${property}`),
-    );
-    const consents = [...new Set(changes.map(({ consent }) => consent))];
-    const message = [
-      escapeTemplate(
-        `[${this.stack.node.path}] This plan would apply defaults that changed in version 0.5.0 (see CHANGELOG.md):`,
-      ),
-      escapeTemplate(lines.join("\n")),
-      howToConsent(escapeTemplate(consents.join()), "the new defaults"),
-    ];
-    return [{ condition: `\${!(${this.isUpgrade()})}`, error_message: message.join("\n\n") }];
+    return refuseChangedDefaults(this.stack, this.sources, {
+      version: "0.5.0",
+      loss: "new-defaults",
+      isUpgrade: this.isUpgrade(),
+    });
   }
 
   /** Terraform expression that is true if the stack exists, and no version since 0.5.0 is known to have deployed it. */
@@ -103,4 +96,38 @@ export class UpgradeGuard {
     // Tags can be sensitive.
     return `nonsensitive(sensitive(alltrue([${["self.input == plantimestamp()", existed, ...withoutVersion5].join(", ")}])))`;
   }
+}
+
+/** The release that has changed some defaults. */
+interface Release {
+  readonly version: string;
+  /** The last part of the names in a consent. */
+  readonly loss: string;
+  /** Terraform expression that is true in a stack's first plan with this release. */
+  readonly isUpgrade: string;
+}
+
+/** The condition that stops such a plan, and prints all properties that keep the running behavior. Undefined if nothing changes. */
+export function refuseChangedDefaults(
+  stack: TerraformStack,
+  sources: readonly ChangedDefaults[],
+  { version, loss, isUpgrade }: Release,
+): Condition[] | undefined {
+  const changes = sources
+    .map(({ owner, find }) => ({ owner, consent: lossName(owner, loss), found: find() }))
+    .filter(({ consent, found }) => found.length > 0 && !acceptedLosses().includes(consent));
+  if (changes.length === 0) {
+    return undefined;
+  }
+
+  const lines = changes.flatMap(({ owner, found }) =>
+    found.map(({ effect, property }) => `  - ${owner.node.path} would ${effect}. To prevent that, set:\n      ${property}`),
+  );
+  const consents = [...new Set(changes.map(({ consent }) => consent))];
+  const message = [
+    escapeTemplate(`[${stack.node.path}] This plan would apply defaults that changed in version ${version} (see CHANGELOG.md):`),
+    escapeTemplate(lines.join("\n")),
+    howToConsent(escapeTemplate(consents.join()), "the new defaults"),
+  ];
+  return [{ condition: `\${!(${isUpgrade})}`, error_message: message.join("\n\n") }];
 }

@@ -1,6 +1,6 @@
 import type { ManifestLocal } from "../contracts/manifests/nodes";
 import { namesPassword } from "../contracts/secrets/secret-names";
-import { isOfRecord, RECORD_NAME } from "../contracts/stack/record-name";
+import { DELETION_PROTECTION_ALIAS, DELETION_PROTECTION_NAME, isOfRecord, RECORD_NAME } from "../contracts/stack/record-name";
 import { VERSION_OUTPUT } from "../contracts/stack/version";
 import { isPlainObject } from "../core/plain-object";
 import { without } from "./printing/yaml-text";
@@ -25,6 +25,7 @@ export function otherBlocksOf(json: Block): Array<[string, unknown]> {
   return [
     ...manifestsOf(json),
     ...protectedIn(json),
+    ...deletionProtectionIn(json),
     ["terraform", { ...terraform, backend: hideCredentials(without(backend, ["local"])) }],
     ...named,
   ];
@@ -39,6 +40,11 @@ function protectedIn({ locals = {} }: Block): Array<[string, unknown]> {
     byKind.set(key, byKind.has(key) ? `${byKind.get(key)}, ${name}` : name);
   }
   return byKind.size === 0 ? [] : [["guarded against loss", Object.fromEntries(byKind)]];
+}
+
+function deletionProtectionIn({ resource = {} }: Block): Array<[string, unknown]> {
+  const isProtected = DELETION_PROTECTION_NAME in Object((resource as Block).terraform_data);
+  return isProtected ? [["guarded against deletion", { deletionProtection: true }]] : [];
 }
 
 /** What commands such as `status` and `replace` know about machines. */
@@ -60,6 +66,7 @@ function isInternal(name: string, block: unknown): boolean {
   return (
     name === VERSION_OUTPUT ||
     isOfRecord(name) ||
+    (Array.isArray(block) && block.every((provider) => provider?.alias === DELETION_PROTECTION_ALIAS)) ||
     /^cross-stack-output-|_(pendingchanges|storedfiles|storedboot|launchsettings)_/.test(name) ||
     Object.keys(Object(block)).some((key) => /^mesosConstructs(?!Mirror$)/.test(key))
   );

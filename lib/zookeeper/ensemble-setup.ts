@@ -50,6 +50,8 @@ interface InstalledEnsemble {
   readonly readiness: ReadinessProbe;
   /** Turns on quorum authentication, unless the members already have it. */
   readonly authenticateMembers: (authentication: QuorumAuthentication) => void;
+  /** Takes the `deletionProtection` of masters that use the ensemble. */
+  readonly followMasters: (deletionProtection: boolean) => void;
 }
 
 /** Gives each machine the service and its data volume, and refuses plans that could lose the quorum. */
@@ -70,14 +72,20 @@ export function installZooKeeper(
     zooKeeperVersion: model.installed.version,
   });
 
+  let isProtectedByMasters: boolean | undefined;
   nodes._machines.add({
     role,
     serialUpdates: "members of ZooKeeper",
     leaderLast: true,
     connections,
     volumes: [{ name: "zookeeper", props: props.dataVolume ?? {}, defaultSize: Size.gibibytes(20) }],
+    deletionProtection: () => props.deletionProtection ?? isProtectedByMasters ?? true,
   });
-  return { readiness: new ReadinessProbe(ensemble, component), authenticateMembers };
+  return {
+    readiness: new ReadinessProbe(ensemble, component),
+    authenticateMembers,
+    followMasters: (deletionProtection) => (isProtectedByMasters ||= deletionProtection),
+  };
 }
 
 /** The masters of a hardened cluster are created after their ensemble, and then change its role. */

@@ -50,6 +50,12 @@ export interface IZooKeeperEnsemble extends IConstruct, IConnectable {
    * @internal
    */
   readonly _authenticateMembers?: (authentication: QuorumAuthentication) => void;
+
+  /**
+   * Gives the members the `deletionProtection` of masters that use them. Only if this app defines them.
+   * @internal
+   */
+  readonly _followMasters?: (deletionProtection: boolean) => void;
 }
 
 /** Attributes of an existing ensemble for `ZooKeeperEnsemble.fromZooKeeperEnsembleAttributes`. */
@@ -73,6 +79,13 @@ export interface ZooKeeperEnsembleProps extends ZooKeeperEnsembleOptions, OwnMac
    * @default - the network of `nodes`
    */
   readonly network?: IClusterNetwork;
+
+  /**
+   * Whether plans refuse to delete the ensemble's stack, like `deletionProtection` of `MesosMasters`.
+   *
+   * @default - true, unless masters use the ensemble and all of them turn it off
+   */
+  readonly deletionProtection?: boolean;
 }
 
 /** Options of an ensemble, without its machines. */
@@ -245,6 +258,9 @@ export class ZooKeeperEnsemble extends Construct implements IZooKeeperEnsemble {
   public readonly _authenticateMembers: (authentication: QuorumAuthentication) => void;
 
   /** @internal */
+  public readonly _followMasters: (deletionProtection: boolean) => void;
+
+  /** @internal */
   public readonly _version: string;
 
   private readonly ids: number[];
@@ -268,11 +284,12 @@ export class ZooKeeperEnsemble extends Construct implements IZooKeeperEnsemble {
     openPorts(this, this.nodes, this.connections, model);
 
     // User data, a data volume for each member, and a guard for the quorum.
-    const { readiness, authenticateMembers } = installZooKeeper(this, this.nodes, this.connections, model, props);
+    const { readiness, authenticateMembers, followMasters } = installZooKeeper(this, this.nodes, this.connections, model, props);
     this.readiness = readiness;
 
     // For masters, metrics, and moves.
     this._authenticateMembers = authenticateMembers;
+    this._followMasters = followMasters;
     this._fourLetterWords = model.fourLetterWords;
     this._version = model.installed.version;
 

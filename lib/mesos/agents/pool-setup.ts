@@ -48,6 +48,7 @@ export function installAgents(
     connectsTo: [masters._nodes, masters.zooKeeper._nodes],
     hooks: drainDuringRollout(pool, drained),
     volumes: hasWorkVolume ? [{ name: "mesos-agent", roleName, props: props.workDirVolume ?? {}, defaultSize: WORK_VOLUME }] : [],
+    deletionProtection: () => masters._deletionProtection === true,
   });
   if (model.offer.hasInstanceStore) {
     addInstanceStore(pool, nodes, model);

@@ -104,7 +104,7 @@ export function openPorts(masters: Construct, connections: Connections, model: M
 
 /** Gives each machine the service and its data volume, and refuses plans that could lose the quorum. */
 export function installMasters(
-  masters: Construct,
+  masters: IMesosMasters,
   nodes: INamedNodes,
   connections: Connections,
   taskLogs: TaskLogGroups | undefined,
@@ -122,6 +122,7 @@ export function installMasters(
     leaderLast: true,
     connections,
     volumes: [{ name: "mesos-master", props: props.workDirVolume ?? {}, defaultSize: Size.gibibytes(10) }],
+    deletionProtection: () => masters._deletionProtection === true,
     connectsTo: [props.zooKeeper._nodes],
   });
   nodes._machines.services.push({

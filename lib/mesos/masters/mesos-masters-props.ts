@@ -21,6 +21,16 @@ export interface MesosMastersProps extends MesosMastersOptions, OwnMachinesProps
    * @default - the network of the ensemble
    */
   readonly network?: IClusterNetwork;
+
+  /**
+   * Whether plans refuse to delete the cluster's stack: by a destroy, by a targeted destroy of a machine, or by the removal of its code. This
+   * covers every stack with data volumes of the masters, their ensemble, their agents, or their frameworks.
+   *
+   * With `false`, a destroy works at once, and removing the code works after one deployment. Existing hosts keep their data either way.
+   *
+   * @default true
+   */
+  readonly deletionProtection?: boolean;
 }
 
 /** Options of masters, without their machines and their ensemble. */

@@ -89,6 +89,9 @@ export class MesosMasters extends Construct implements IMesosMasters {
   public readonly _scheme: string;
 
   /** @internal */
+  public readonly _deletionProtection: boolean;
+
+  /** @internal */
   public readonly _api: MasterEndpoint;
 
   /** @internal */
@@ -98,6 +101,8 @@ export class MesosMasters extends Construct implements IMesosMasters {
     super(scope, id);
     props = withFiles(this, "master", checkProperties(this, "MesosMastersProps", props, checkMasterSettings));
     this.zooKeeper = props.zooKeeper;
+    this._deletionProtection = props.deletionProtection ?? true;
+    this.zooKeeper._followMasters?.(this._deletionProtection);
 
     // Unless `nodes` is set: instances, their A and PTR records, an IAM role, and a bucket if the user data is too large.
     this.nodes = createMachines(this, props);

@@ -1,5 +1,6 @@
 import { Construct } from "constructs";
 import { TerraformResource, TerraformStack } from "../../core/terraform";
+import { watchBarrier } from "../../migrations/stack-age";
 import { ComponentSecurityGroup } from "../../network/security-groups/component-security-group";
 import { ConnectionRule } from "../../network/security-groups/connection-rule";
 import { ManagementHost } from "../../remote/management-host";
@@ -15,7 +16,7 @@ export function behindBarrier(scope: Construct, host: ManagementHost, masters: I
   return { ...host, dependsOn: [new ClusterBarrier(scope, host, masters)] };
 }
 
-/** Steps depend on this one resource instead of on all parts. It has no arguments, so it never runs a step again. */
+/** Steps depend on this one resource instead of on all parts. It never changes, so it never runs a step again. */
 class ClusterBarrier extends TerraformResource {
   public constructor(
     scope: Construct,
@@ -23,6 +24,7 @@ class ClusterBarrier extends TerraformResource {
     private readonly masters: IMesosMasters,
   ) {
     super(scope, "cluster", { terraformResourceType: "terraform_data" });
+    watchBarrier(this);
   }
 
   /** Programs can add pools, steps, and rules until synthesis. */

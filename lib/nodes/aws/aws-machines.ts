@@ -6,9 +6,11 @@ import { MachineFile } from "../../machine/machine-fragment";
 import { OutboundSettings } from "../../machine/outbound";
 import { fillPlaceholders } from "../../machine/placeholders";
 import { SecretReference } from "../../machine/secrets/secret";
+import { watchInstances } from "../../migrations/stack-age";
 import { IClusterNetwork } from "../../network/cluster-network";
 import { networkContextOf } from "../../network/network-context";
 import { Connections } from "../../network/security-groups/connections";
+import { DeletionProtection } from "../../record/deletion-protection";
 import { UpgradeGuard } from "../../record/upgrade-guard";
 import { RemoteTarget } from "../../remote/management-host";
 import { followNetwork } from "../../terraform/aws-provider";
@@ -104,6 +106,10 @@ export class AwsMachines {
     this.machines.push(...machines);
     reportPendingChanges(this.nodes, this);
     reportStoppedInstances(this.nodes, this);
+    DeletionProtection.of(this.nodes).addMachines(() =>
+      machines.flatMap(({ resource, volumes }) => [resource, ...[...volumes.values()].map(({ volume }) => volume)]),
+    );
+    watchInstances(this.nodes, () => machines[0].hasOldInstance);
     UpgradeGuard.of(this.nodes).addEvidence({
       hasOldInstance: () => machines[0].hasOldInstance,
       platformRecord: this.spec.options.access && new InstanceGuard(this.nodes, this).record,
