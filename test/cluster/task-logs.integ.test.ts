@@ -1,6 +1,7 @@
 import { TerraformStack, TerraformVariable, Testing } from "cdktf";
 import { redirected } from "../../cli/commands/local/redirect";
 import {
+  ClusterSecurity,
   DockerEngine,
   Duration,
   MachineAccess,
@@ -94,6 +95,7 @@ test("works without a MesosCluster, and refuses a pool with an old system", () =
     zooKeeper,
     access: MachineAccess.ssh({ strictHostKeyChecking: false }),
     taskLogs: {},
+    security: ClusterSecurity.open(),
   });
   const agents = { masters, size: 1, docker: DockerEngine.distribution() };
   new MesosAgentPool(stack, "Agents", agents);

@@ -1,4 +1,5 @@
 import {
+  ClusterSecurity,
   Duration,
   LogstashProtocol,
   MarathonService,
@@ -290,6 +291,7 @@ describe("a Marathon rejects", () => {
     const zooKeeper = new ZooKeeperEnsemble(stack, "Zk", { network, ...machines, size: 1 });
     const masters = new MesosMasters(stack, "Old", {
       zooKeeper,
+      security: ClusterSecurity.open(),
       ...machines,
       size: 1,
       packages: MesosPackages.mesosphere({ version: "1.1.0" }),

@@ -1,4 +1,5 @@
 import {
+  ClusterSecurity,
   JavaRuntime,
   MarathonPackages,
   MarathonService,
@@ -40,17 +41,20 @@ export function mesosphere(version = "1.4.13"): MarathonPackages {
   return MarathonPackages.mesosphere({ version, repository });
 }
 
-/** A machine with ZooKeeper and a master. */
+const ignoreDefaults = [DefaultSetting.ACCESS, DefaultSetting.BACKUP];
+
+/** A machine with ZooKeeper and a master of an open cluster, without access and backups. */
 export function smallCluster(os = OperatingSystem.UBUNTU_24_04, options: object = {}) {
   const stack = newStack();
   const network = newNetwork(stack, { availabilityZones: ["eu-west-1a"] });
   const old = os === OperatingSystem.UBUNTU_16_04;
   const packages = old ? MesosPackages.mesosphere({ version: "1.5.0", repository }) : MesosPackages.clusterd();
-  const machines = { operatingSystem: os, image: MachineImage.ami("ami-1") };
+  const machines = { operatingSystem: os, image: MachineImage.ami("ami-1"), ignoreDefaults };
   const nodes = new NodeGroup(stack, "Nodes", { network, size: 1, hostnamePrefix: "master", ...machines, ...options });
   const zooKeeper = new ZooKeeperEnsemble(stack, "ZooKeeper", { nodes });
-  const masters = new MesosMasters(stack, "Masters", { nodes, zooKeeper, packages });
-  const pool = (id = "Agents", props = {}) => new MesosAgentPool(stack, id, { masters, packages, ...machines, ...props });
+  const masters = new MesosMasters(stack, "Masters", { nodes, zooKeeper, packages, security: ClusterSecurity.open() });
+  const pool = (id = "Agents", props = {}) =>
+    new MesosAgentPool(stack, id, { masters, packages, zoneAware: false, ...machines, ...props });
   return { stack, network, nodes, zooKeeper, masters, machines, pool, ...(old ? {} : { nativeJavaLibrary: LIBRARY }) };
 }
 

@@ -1,6 +1,7 @@
 import { TerraformStack, Testing } from "cdktf";
 import { Construct } from "constructs";
 import {
+  ClusterSecurity,
   DockerEngine,
   MachineAccess,
   MarathonApplication,
@@ -26,7 +27,7 @@ export function needsCluster(stack = newStack()) {
     access: MachineAccess.systemsManager(),
   });
   const zooKeeper = new ZooKeeperEnsemble(stack, "ZooKeeper", { nodes });
-  const masters = new MesosMasters(stack, "Masters", { zooKeeper, nodes });
+  const masters = new MesosMasters(stack, "Masters", { zooKeeper, nodes, security: ClusterSecurity.open() });
   const marathon = new MarathonService(stack, "Marathon", { masters, nodes });
   let metronome: MetronomeService | undefined;
 

@@ -16,9 +16,9 @@ export const WITH_VOLUMES = {
   authentication: { principal: "marathon", secret: Secret.fromParameter("/marathon") },
 };
 
-/** A cluster with a Marathon service that applications can be deployed to. */
+/** A cluster with a Marathon service that applications can be deployed to. It adds no defaults to their definitions. */
 export function marathonWithAccess(version = "1.11.24", props: object = {}) {
-  return withMarathon({ packages: archive(version), ...props }, undefined, {
+  return withMarathon({ packages: archive(version), resilientApplications: false, ...props }, undefined, {
     access: MachineAccess.ssh({ strictHostKeyChecking: false }),
   });
 }

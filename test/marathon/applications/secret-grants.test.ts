@@ -265,7 +265,7 @@ describe("the frameworks' logs", () => {
 function cluster(mastersProps: object, props: object) {
   const stack = newStack();
   const zooKeeper = new ZooKeeperEnsemble(stack, "ZooKeeper", { network: newNetwork(stack), size: 1 });
-  const masters = new MesosMasters(stack, "Masters", { zooKeeper, size: 1, ...mastersProps });
+  const masters = new MesosMasters(stack, "Masters", { zooKeeper, size: 1, security: ClusterSecurity.open(), ...mastersProps });
   const software = { packages: archive(), nativeJavaLibrary: LIBRARY };
   const marathon = new MarathonService(stack, "Marathon", {
     masters,

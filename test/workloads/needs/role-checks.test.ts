@@ -1,5 +1,5 @@
 import { App, TerraformVariable } from "cdktf";
-import { MesosAgentPool, MesosMasters, TaskMetadata, ZooKeeperEnsemble } from "../../../lib";
+import { ClusterSecurity, MesosAgentPool, MesosMasters, TaskMetadata, ZooKeeperEnsemble } from "../../../lib";
 import { TaskNeeds } from "../../../lib/workloads/needs/task-needs";
 import { createTaskRole } from "../../../lib/workloads/needs/task-role";
 import { newNetwork, newStack } from "../../support/cluster";
@@ -116,7 +116,9 @@ describe("a pool in a different stack", () => {
   test("is refused in the masters' stack, but not in a third one", () => {
     const stack = newStack();
     const zooKeeper = new ZooKeeperEnsemble(stack, "ZooKeeper", { network: newNetwork(stack), size: 1 });
-    const { addPool, addWorkload } = workloadsOn(new MesosMasters(stack, "Masters", { zooKeeper, size: 1 }));
+    const { addPool, addWorkload } = workloadsOn(
+      new MesosMasters(stack, "Masters", { zooKeeper, size: 1, security: ClusterSecurity.open() }),
+    );
     addPool("Agents", {}, newStack("agents", App.of(stack)));
 
     expect(messagesOfRole(addWorkload("Shop")).errors).toEqual([later("agents/Agents", "agents")]);
