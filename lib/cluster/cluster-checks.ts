@@ -4,6 +4,7 @@ import { ConfigurationError } from "../core/errors";
 import { TerraformStack } from "../core/terraform";
 import { registerUnique } from "../core/unique-keys";
 import { checkProperties } from "../properties/check-properties";
+import { checkAtMostOne } from "../settings/at-most-one";
 import { checkValue } from "../settings/check-value";
 import { MesosClusterProps } from "./mesos-cluster-props";
 
@@ -31,14 +32,6 @@ function claimName(cluster: Construct, { name, network }: MesosClusterProps): vo
       got: name,
       fix: "give the new cluster a different name",
     });
-  }
-}
-
-/** Refuses two properties for the same thing, one of which would have no effect. */
-export function checkAtMostOne(path: string, properties: Record<string, unknown>): void {
-  const given = Object.keys(properties).filter((name) => properties[name] !== undefined);
-  if (given.length > 1) {
-    throw new ConfigurationError(path, { what: `${given.join(" and ")} cannot be combined`, fix: "remove one of them" });
   }
 }
 

@@ -233,17 +233,12 @@ export class MesosCluster extends Construct implements IMesosCluster {
   }
 
   private createMarathon(): MarathonService {
-    const { marathon = {}, traefik } = this.props;
-    // With task_killing, Traefik stops sending requests to a task before the task closes its port.
-    const enableFeatures = [...new Set(["task_killing", ...(marathon.options?.enableFeatures ?? [])])];
+    const { marathon = {} } = this.props;
     return new MarathonService(this, "Marathon", {
-      resilientApplications: true,
-      // A template can read fields that Traefik would no longer get.
-      readyForSecrets: traefik?.template === undefined,
       hostnamePrefix: marathon.size === undefined ? undefined : this.hostnamePrefix("marathon"),
       ...marathon,
-      // Persistent volumes need a role, and a running framework cannot easily change its role.
-      options: { mesosRole: "marathon", ...marathon.options, enableFeatures },
+      // The name of the role stays the same if an open cluster gets hardened.
+      options: { mesosRole: "marathon", ...marathon.options },
       masters: this.masters,
     });
   }
@@ -253,8 +248,6 @@ export class MesosCluster extends Construct implements IMesosCluster {
     return new MetronomeService(this, "Metronome", {
       // Without options, Metronome would leave with the last job, before it could remove that job.
       deletionProtection: this.props.metronome === undefined,
-      protectJobs: metronome.deletionProtection !== false,
-      readyForSecrets: true,
       hostnamePrefix: metronome.size === undefined ? undefined : this.hostnamePrefix("metronome"),
       ...metronome,
       masters: this.masters,

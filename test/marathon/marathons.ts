@@ -1,5 +1,6 @@
 import {
   ClusterSecurity,
+  DefaultSetting,
   JavaRuntime,
   MarathonPackages,
   MarathonService,
