@@ -1,23 +1,26 @@
-import { copyFileSync, existsSync } from "node:fs";
-import { join } from "node:path";
-import { program, PROGRAMS } from "../bundler/program";
-import { SecretList } from "../contracts/secrets/secret-list";
-import {
-  EARLY_CHECK_ADDRESS,
-  EARLY_CHECK_CONTEXT,
-  EARLY_CHECK_NAME,
-  EARLY_CHECK_PROGRAM,
-  FAULT_STATUS,
-} from "../contracts/stack/early-check";
+import { program } from "../bundler/program";
+import { secretListsIn } from "../contracts/secrets/secret-list";
+import { EARLY_CHECK_CONTEXT, EARLY_CHECK_NAME, EARLY_CHECK_PROGRAM, FAULT_STATUS } from "../contracts/stack/early-check";
 import { RECORD_IDENTITY, RECORD_NAME } from "../contracts/stack/record-name";
-import { quoteLiteral } from "../contracts/stack/template-syntax";
 import { ConfigurationError } from "../core/errors";
 import { TerraformResource, TerraformStack } from "../core/terraform";
 import { networkOf } from "./aws-provider";
 import { terraformAddress } from "./dependencies";
 import { JsonPasses } from "./json-passes";
 import { StackSteps } from "./stack-steps";
-import { escapeTemplate } from "./template-text";
+import {
+  accountSettings,
+  addStep,
+  Block,
+  blocksOf,
+  copyProgram,
+  localProgram,
+  programInput,
+  quotedText,
+  resourcesIn,
+  StackJson,
+  stepValues,
+} from "./step-program";
 
 /** The types that AWS bills. A test compares this list with the command `cost`. */
 const BILLED =
@@ -27,17 +30,6 @@ const BILLED =
 const SLOW = /^aws_(acm_certificate_validation|route53_record|route53_resolver_config)$/;
 
 const MACHINES = /^aws_(autoscaling_group|instance)$/;
-
-const BUNDLE = join(PROGRAMS, "../build/cli", EARLY_CHECK_PROGRAM);
-
-type Block = Record<string, unknown>;
-
-interface StackJson {
-  readonly locals?: Readonly<Record<string, Partial<SecretList> | null>>;
-  readonly provider?: { readonly aws?: readonly Block[] };
-  readonly data?: Readonly<Record<string, Readonly<Record<string, Block>>>>;
-  resource?: Record<string, Record<string, Block | undefined> | undefined>;
-}
 
 /** Makes a step wait for the early check, for example because it starts something that AWS bills. */
 export function waitForEarlyCheck(step: TerraformResource): void {
@@ -56,26 +48,15 @@ export function addEarlyCheck(stack: TerraformStack): void {
   let hasCheck = false;
   JsonPasses.of(stack).set("early check", (json: StackJson) => {
     const waiting = resourcesIn(stack).filter((each) => mustWait(each) && !isReadByPlans(each, json));
-    const blocks = waiting.flatMap<Block>((each) => json.resource?.[each.terraformResourceType]?.[each.friendlyUniqueId] ?? []);
-    blocks.forEach((block) => (block.depends_on = [block.depends_on ?? [], EARLY_CHECK_ADDRESS].flat()));
+    const blocks = blocksOf(waiting, json);
     hasCheck = blocks.length > 0;
     if (hasCheck) {
       const hasMachines = waiting.some(({ terraformResourceType }) => MACHINES.test(terraformResourceType));
-      const steps = { ...json.resource?.terraform_data, [EARLY_CHECK_NAME]: checkBlock(stack, json, hasMachines) };
-      json.resource = { ...json.resource, terraform_data: steps };
+      addStep(json, EARLY_CHECK_NAME, checkBlock(stack, json, hasMachines), blocks);
     }
     return json;
   });
-  // The stack's folder is the only place that every runner has, whichever package manager has installed the library.
-  const { synthesizer } = stack;
-  const synthesize = synthesizer.synthesize.bind(synthesizer);
-  synthesizer.synthesize = (session) => {
-    synthesize(session);
-    // The library's sources have no bundle before their first build. The step then says that its program is missing.
-    if (hasCheck && existsSync(BUNDLE)) {
-      copyFileSync(BUNDLE, join(session.outdir, session.manifest.forStack(stack).workingDirectory, EARLY_CHECK_PROGRAM));
-    }
-  };
+  copyProgram(stack, EARLY_CHECK_PROGRAM, () => hasCheck);
 }
 
 function isEnabled({ node }: TerraformStack): boolean {
@@ -88,11 +69,6 @@ function isEnabled({ node }: TerraformStack): boolean {
     });
   }
   return String(value) === "true";
-}
-
-function resourcesIn(stack: TerraformStack): TerraformResource[] {
-  const all = stack.node.findAll().filter(TerraformResource.isTerraformResource);
-  return all.filter(({ cdktfStack }) => cdktfStack === stack);
 }
 
 /** All resources of the library that belong to a cluster in AWS follow its network. */
@@ -119,39 +95,25 @@ function isReadByPlans(resource: TerraformResource, { data = {} }: StackJson): b
  */
 function checkBlock(stack: TerraformStack, json: StackJson, hasMachines: boolean): Block {
   const later = hasMachines ? [] : stack.node.root.node.findAll().filter(TerraformStack.isStack);
-  const quoted = (text: string) => `"${quoteLiteral(escapeTemplate(text))}"`;
-  const laterStacks = later.filter((other) => other !== stack && other.dependsOn(stack)).map(({ node }) => quoted(node.id));
-  const values = accountExpressions(json).map((text) => `[${quoted(text)}, "${text}"]`);
+  const laterStacks = later.filter((other) => other !== stack && other.dependsOn(stack)).map(({ node }) => quotedText(node.id));
+  const values = stepValues(accountSettings(json).filter((text) => WITH_INPUTS.test(text)));
   const record = needsRecordId(json) ? `, recordId = ${RECORD_IDENTITY}.id` : "";
-  const input = `{stack = ${quoted(stack.node.id)}, laterStacks = [${laterStacks.join(", ")}], values = [${values.join(", ")}]${record}}`;
-  const environment = {
-    PROGRAM: escapeTemplate(program("terraform/early-check.sh")),
-    CHECK_FILE: EARLY_CHECK_PROGRAM,
-    FAULT_STATUS: String(FAULT_STATUS),
-    // With a sensitive value, Terraform would hide the findings.
-    EARLY_CHECK_INPUT: `\${nonsensitive(sensitive(jsonencode(${input})))}`,
-  };
+  const input = `{stack = ${quotedText(stack.node.id)}, laterStacks = [${laterStacks.join(", ")}], values = ${values}${record}}`;
   return {
     "//": { metadata: { path: `${stack.node.path}/early check`, uniqueId: EARLY_CHECK_NAME } },
     triggers_replace: { machines: hasMachines },
-    provisioner: [{ "local-exec": { command: 'eval "$PROGRAM"', interpreter: ["/bin/sh", "-c"], quiet: true, environment } }],
+    provisioner: localProgram(program("terraform/early-check.sh"), {
+      CHECK_FILE: EARLY_CHECK_PROGRAM,
+      FAULT_STATUS: String(FAULT_STATUS),
+      EARLY_CHECK_INPUT: programInput(input),
+    }),
   };
 }
 
 /** The ID tells this state from those of other projects with the same generated secrets. */
-function needsRecordId({ locals = {}, resource }: StackJson): boolean {
-  const hasSecrets = Object.values(locals).some((local) => local?.mesosConstructsSecrets !== undefined);
-  return hasSecrets && resource?.terraform_data?.[RECORD_NAME] !== undefined;
+function needsRecordId({ locals, resource }: StackJson): boolean {
+  return secretListsIn(locals).length > 0 && resource?.terraform_data?.[RECORD_NAME] !== undefined;
 }
 
 /** Text with variables, or with values of a different stack. All other expressions could refer to a resource. */
 const WITH_INPUTS = /^[^"\\$%\n]*(\$\{(var|data\.terraform_remote_state)\.[\w.-]+\}[^"\\$%\n]*)+$/;
-
-function accountExpressions({ provider }: StackJson): string[] {
-  const settings = (provider?.aws ?? []).flatMap(({ region, profile, assume_role: roles }) => [
-    region,
-    profile,
-    ...([roles ?? []].flat() as Block[]).map(({ role_arn: arn }) => arn),
-  ]);
-  return [...new Set(settings.filter((each): each is string => typeof each === "string" && WITH_INPUTS.test(each)))];
-}

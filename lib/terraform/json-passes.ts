@@ -6,6 +6,8 @@ import { TerraformStack } from "../core/terraform";
 const PASSES = [
   // Makes billed resources wait for the early check: terraform/early-check.ts.
   "early check",
+  // Makes machines wait for the step that creates their secrets: terraform/secrets-step.ts.
+  "secrets",
   // Describes the resources that a plan must not lose: record/stack-record.ts.
   "record",
   // Rewrites the references to large pools, including those that the passes above have added: nodes/large-pools.ts.

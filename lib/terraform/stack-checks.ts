@@ -5,12 +5,13 @@ import { ConfigurationError } from "../core/errors";
 import { TerraformElement, TerraformStack } from "../core/terraform";
 import { addEarlyCheck } from "./early-check";
 import { checkRehearsalOutput } from "./rehearsal-output";
+import { addSecretsStep } from "./secrets-step";
 
 const JSON_ONLY = "JSON only";
 
 /**
  * Reports invalid HCL and a cycle between stacks with clear errors, keeps a local cluster's stack out of the real synthesis, and adds the early
- * check.
+ * check and the step that creates secrets.
  */
 export function checkStackOf(construct: IConstruct): void {
   const stack = TerraformStack.of(construct);
@@ -19,6 +20,7 @@ export function checkStackOf(construct: IConstruct): void {
     new JsonOnly(stack, JSON_ONLY);
     explainCycles(stack);
     addEarlyCheck(stack);
+    addSecretsStep(stack);
   }
 }
 

@@ -1,6 +1,7 @@
 import { posix } from "path";
 import { EARLY_CHECK_ADDRESS } from "../contracts/stack/early-check";
 import { RECORD_NAME } from "../contracts/stack/record-name";
+import { SECRETS_STEP_PREFIX } from "../contracts/stack/secrets-step";
 import { mapTexts } from "../core/plain-object";
 import { naturalCompare } from "./names";
 import { withoutLibraryCode } from "./printing/library-programs";
@@ -33,12 +34,13 @@ const BOOKKEEPING =
 /** The steps that an application waits for. They would appear if it is a child of its framework. */
 const OF_FRAMEWORK = /\/(Told(\[.*)?|ready)$/;
 
-/** The record and the early check follow from the other resources too. */
+/** The record, the early check, and the step for secrets follow from the other resources too. */
 const isBookkeeping = (label: string) =>
   BOOKKEEPING.test(label) ||
   label.includes(RECORD_NAME) ||
   label.endsWith(EARLY_CHECK_ADDRESS) ||
-  /^([^/]+\/)?early check$/.test(label);
+  label.includes(SECRETS_STEP_PREFIX) ||
+  /^([^/]+\/)?(early check|create secrets)$/.test(label);
 
 /** A resource, a data source, a step, or a different block of a stack. */
 export interface StackEntry {

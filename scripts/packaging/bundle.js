@@ -7,7 +7,7 @@ const { readdirSync, readFileSync, writeFileSync } = require("node:fs");
 const { join } = require("node:path");
 const { build } = require("esbuild");
 const { name: NAME, version: VERSION } = require("../../package.json");
-const { bundleEarlyCheck } = require("./early-check");
+const { bundleStepPrograms } = require("./step-programs");
 
 const ROOT = join(__dirname, "../..");
 
@@ -87,11 +87,7 @@ async function bundleCommand() {
 }
 
 async function main() {
-  const sources = [
-    ...(await bundleLibrary()),
-    ...(await bundleCommand()),
-    ...(await bundleEarlyCheck("build/cli/early-check.cjs")),
-  ];
+  const sources = [...(await bundleLibrary()), ...(await bundleCommand()), ...(await bundleStepPrograms("build/cli"))];
   // The licenses of the bundled packages require a copy of their text.
   const packages = new Set(sources.flatMap((path) => /^.*node_modules\/(?:@[^/]+\/)?[^/]+/.exec(path) ?? []));
   const licenses = [...packages].sort().map((path) => {

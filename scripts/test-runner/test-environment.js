@@ -14,6 +14,9 @@ hideRealAws();
 // No apply of a test may ask a real vendor. test/support/terraform/early-check.ts turns the check on, with simulated vendors.
 process.env.MESOS_CONSTRUCTS_EARLY_CHECK = "off";
 
+// test/support/terraform/secrets-step.ts runs the real step for secrets.
+process.env.JSII_NODE = join(__dirname, "node-for-steps");
+
 // Jest may run in a newer Node.js (see main.js). The programs that tests start get the installed one, unless they ask for jest's.
 // `process.version` stays that of jest.
 process.env.JEST_NODE_PATH = process.execPath;

@@ -3,6 +3,7 @@ import { App, TerraformStack, Testing } from "cdktf";
 import { ClusterNetwork, ClusterNetworkProps } from "../../lib";
 import { EARLY_CHECK_ADDRESS, EARLY_CHECK_NAME } from "../../lib/contracts/stack/early-check";
 import { isOfRecord } from "../../lib/contracts/stack/record-name";
+import { isSecretsStep } from "../../lib/contracts/stack/secrets-step";
 import { withoutTextLocals } from "../../lib/contracts/stack/text-locals";
 import { WarningId } from "../../lib/core/warning-ids";
 
@@ -57,9 +58,9 @@ function warningsWhere(stack: TerraformStack, accepts: (id: string) => boolean):
 
 type Resource = Record<string, unknown> & { "//": { metadata: { path: string } } };
 
-function withoutEarlyCheck(resource: Resource): Resource {
+function withoutFirstSteps(resource: Resource): Resource {
   const { depends_on: all = [], ...rest } = resource;
-  const others = (all as string[]).filter((address) => address !== EARLY_CHECK_ADDRESS);
+  const others = (all as string[]).filter((address) => address !== EARLY_CHECK_ADDRESS && !isSecretsStep(address));
   return others.length === (all as string[]).length ? resource : others.length === 0 ? rest : { ...rest, depends_on: others };
 }
 
@@ -82,12 +83,12 @@ export class Synthesized {
 
   /**
    * The resources of a type, keyed by construct path below the stack. In steps, references to locals are replaced by their
-   * values. It omits the early check and the record, which every stack has, and which have their own tests.
+   * values. It omits the early check, the step for secrets, and the record, which have their own tests.
    */
   public resources(type: string): Record<string, Record<string, unknown>> {
     const { [EARLY_CHECK_NAME]: _check, ...blocks } = this.withTexts.resource?.[type] ?? {};
     const entries = Object.entries(blocks)
-      .flatMap(([name, block]) => (isOfRecord(name) ? [] : withoutEarlyCheck(block)))
+      .flatMap(([name, block]) => (isOfRecord(name) || isSecretsStep(name) ? [] : withoutFirstSteps(block)))
       .map(({ "//": meta, ...rest }) => [
         meta.metadata.path.split("/").slice(1).join("/"),
         "provisioner" in rest ? this.withLocals(rest) : rest,

@@ -8,7 +8,7 @@ import { ParameterStore } from "../../secrets/parameter-store";
 import { manifestsOf } from "../../stacks/manifests";
 import { Stack } from "../../stacks/stacks";
 import { mapConcurrently } from "../../subprocess/subprocess";
-import { fault, Finding, notTried, ok, Row, Verdict, verdictOf } from "./findings";
+import { fault, Finding, notTried, ok, Row, Verdict, verdictOf, warning } from "./findings";
 
 /** A pool can lack thousands of generated parameters. */
 const NAMES_SHOWN = 3;
@@ -21,7 +21,13 @@ export async function checkAccountAndSecrets(stack: Stack, aws: AwsCli): Promise
       : await verdictOf(async () => ok(await checkedLocation(stack)));
   const ifReachable = (attempt: () => Promise<Verdict>) =>
     account.result === "ok" ? verdictOf(attempt) : Promise.resolve(notTried("it needs the account"));
-  const rows: Row[] = [{ kind: "account", name: stack.name, ...account }, ...(await checkSecrets(stack, aws, ifReachable))];
+  const recipes = secretsOf(stack.json);
+  const generated = recipes.size === 0 ? [] : [await ifReachable(() => checkGenerated(new ParameterStore(aws), recipes))];
+  const rows: Row[] = [
+    { kind: "account", name: stack.name, ...account },
+    ...generated.map((verdict): Row => ({ kind: "secret", name: `generated parameters of ${stack.name}`, ...verdict })),
+    ...(await checkSecrets(stack, aws, ifReachable)),
+  ];
   return {
     findings: rows.map((row) => ({ ...row, neededBy: [stack.name] })),
     location: account.result === "ok" ? account.detail : undefined,
@@ -31,21 +37,16 @@ export async function checkAccountAndSecrets(stack: Stack, aws: AwsCli): Promise
 /** Runs the lookup of some secrets, or says why it does not. */
 export type Lookup = (attempt: () => Promise<Verdict>, names: readonly string[]) => Promise<Verdict>;
 
+/** Looks for the secrets that the user must create. */
 export async function checkSecrets(stack: Stack, aws: AwsCli, lookUp: Lookup, store = new ParameterStore(aws)): Promise<Row[]> {
-  const rows: Row[] = [];
-  const recipes = secretsOf(stack.json);
-  const generated = parameterNames(recipes);
-  if (generated.length > 0) {
-    const verdict = await lookUp(() => checkGenerated(store, recipes), generated);
-    rows.push({ kind: "secret", name: `generated parameters of ${stack.name}`, ...verdict });
-  }
+  const generated = parameterNames(secretsOf(stack.json));
   const secrets = manifestsOf(stack).flatMap(({ secrets: listed, pool }) =>
     listed.map((secret) => ({ ...secret, names: [...new Set(forEachMachine(secret.name, pool))] })),
   );
   // The private keys of generated certificates have no recipe, so the manifests list them too.
   const own = secrets.filter(({ names }) => !generated.includes(names[0]));
   const distinct = [...new Map(own.map((secret) => [secret.names.join(), secret])).values()];
-  const ofUser = await mapConcurrently(distinct, async ({ kind, name, names }): Promise<Row> => {
+  return mapConcurrently(distinct, async ({ kind, name, names }): Promise<Row> => {
     const verdict = name.includes(KNOWN_AFTER_APPLY)
       ? notTried("its name is known only after apply")
       : Object.values(stack.json.resource?.aws_ssm_parameter ?? {}).some((parameter) => parameter.name === name)
@@ -53,10 +54,9 @@ export async function checkSecrets(stack: Stack, aws: AwsCli, lookUp: Lookup, st
         : await lookUp(() => (kind === "parameter" ? checkParameters(store, names) : checkSecret(aws, name)), names);
     return { kind: "secret", name, ...verdict };
   });
-  return [...rows, ...ofUser];
 }
 
-/** Users can remove the key of a CA, because no machine reads it. `create-secrets` cannot create it again. */
+/** Users can remove the key of a CA, because no machine reads it. Nothing can create it again. */
 export async function checkGenerated(store: Pick<ParameterStore, "missing">, secrets: Secrets): Promise<Verdict> {
   const names = parameterNames(secrets);
   const missing = await store.missing(names);
@@ -75,9 +75,17 @@ export async function checkGenerated(store: Pick<ParameterStore, "missing">, sec
         (absent.has(name) || absent.has(keyName(name, "certificate"))),
     ),
   );
-  const restore = needed.length > 0 ? `restore ${needed.join(" and ")} to sign new certificates, and ` : "";
   const required = missing.filter((name) => !removed.includes(name));
-  return parametersVerdict(names, required, `${restore}run \`${SHORT_COMMAND} create-secrets\``);
+  if (needed.length > 0) {
+    return parametersVerdict(names, required, `restore ${needed.join(" and ")} to sign new certificates`);
+  }
+  if (required.length === names.length) {
+    return ok("the first deployment creates them");
+  }
+  // A deployment looks for missing secrets only after the stack's list has changed.
+  const fix = `deploy to create those of new parts, and run \`${SHORT_COMMAND} create-secrets\` for deleted ones`;
+  const verdict = parametersVerdict(names, required, fix);
+  return verdict.result === "ok" ? verdict : warning(verdict.detail, fix);
 }
 
 async function checkParameters(store: ParameterStore, names: readonly string[]): Promise<Verdict> {

@@ -12,7 +12,7 @@ export function createSecretsCommand(): Command {
   return new Command("create-secrets")
     .summary("create the passwords and certificates that hardened clusters lack")
     .description(
-      "Creates the missing parameters of hardened clusters, and keeps the existing ones. Needs the AWS CLI and openssl.",
+      "Creates the missing parameters of hardened clusters, and keeps the existing ones. A deployment creates new ones itself, so you need this only after you have deleted one. Needs the AWS CLI and openssl.",
     )
     .argument(...STACKS_ARGUMENT)
     .option("--new-authority", "create a missing CA even if its cluster has machines, which cuts off those with the old CA")
@@ -24,7 +24,7 @@ export function createSecretsCommand(): Command {
         const aws = awsOf(stack);
         const running = new RunningClusters(stack, aws, newAuthority);
         const missing = await withStateOnFailure(
-          `${name} can still lack parameters, so do not deploy it yet. The next run keeps those that exist, and creates the rest.`,
+          `${name} can still lack parameters. The next run keeps those that exist, and creates the rest.`,
           () => createSecrets(new ParameterStore(aws), secrets, (line) => print(`  ${line}`), running),
         );
         const except = missing.length === 0 ? "" : `, except ${missing.join(" and ")}, which only new certificates need`;

@@ -1,4 +1,5 @@
 // What a stack and the program of its early check must agree on.
+import { StepValues } from "./step-values";
 
 /** The name of the check's `terraform_data`. No construct ID can change it, because a new name would run the check again. */
 export const EARLY_CHECK_NAME = "mesos_constructs_early_check";
@@ -24,6 +25,6 @@ export interface EarlyCheckInput {
   readonly recordId?: string;
   /** For a stack without machines, the stacks that are deployed after it. */
   readonly laterStacks: readonly string[];
-  /** The values of the expressions, such as `${var.region}`, that choose an AWS provider's account and region. */
-  readonly values: ReadonlyArray<readonly [expression: string, value: string | null]>;
+  /** For the expressions that choose an AWS provider's account and region. */
+  readonly values: StepValues;
 }

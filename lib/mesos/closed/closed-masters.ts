@@ -1,9 +1,8 @@
 import { Construct } from "constructs";
 import { FirstAuthorityLocal } from "../../contracts/secrets/authority";
 import { checkLater } from "../../core/check-later";
-import { COMMAND } from "../../core/command";
 import { ConfigurationError } from "../../core/errors";
-import { Annotations, TerraformLocal, TerraformStack } from "../../core/terraform";
+import { TerraformLocal, TerraformStack } from "../../core/terraform";
 import { registerUnique } from "../../core/unique-keys";
 import { warn } from "../../core/warnings";
 import { systemdUnit } from "../../machine/files/formats";
@@ -68,9 +67,6 @@ export function secureEnsembleAndMachines(
     new TerraformLocal(masters, "first-authority", local);
   }
 
-  Annotations.of(masters).addInfo(
-    `machines need secrets under ${parameters}; the deploy script from init creates them, and otherwise you must run \`${COMMAND} create-secrets\` between synth and deploy`,
-  );
   checkLater(masters, () => ({
     errors: closed.unknownFrameworks.map((name) => ({
       what: "openFrameworks of security must name frameworks of this app",

@@ -1,12 +1,5 @@
 import { Construct } from "constructs";
-import {
-  DataAwsCallerIdentity,
-  DataAwsPartition,
-  IamInstanceProfile,
-  IamRole,
-  IamRolePolicy,
-  IamRolePolicyAttachment,
-} from "../../core/aws";
+import { DataAwsPartition, IamInstanceProfile, IamRole, IamRolePolicy, IamRolePolicyAttachment } from "../../core/aws";
 import { checkLater, Findings } from "../../core/check-later";
 import { ConfigurationError } from "../../core/errors";
 import { lastingPath } from "../../core/lasting-path";
@@ -16,7 +9,7 @@ import { addDependency, removeDependency } from "../../terraform/dependencies";
 import { roleTags } from "../../terraform/tags";
 import { referencesInJson, renderTemplate } from "../../terraform/template";
 import { MachineOptions } from "../machine-options";
-import { regionOf } from "./location";
+import { accountOf, regionOf } from "./location";
 import { ManagedPolicies } from "./managed-policies";
 import {
   neededPermissions,
@@ -226,8 +219,7 @@ export class InstanceProfile {
   private findParameterPrefix(secrets: readonly SecretReference[], managedRole: ManagedRole): void {
     if (this.parameterPrefix === undefined && secrets.some(({ kind }) => kind === "parameter")) {
       const region = regionOf(this.scope);
-      const { accountId } = new DataAwsCallerIdentity(this.scope, "account");
-      this.parameterPrefix = `arn:${managedRole.partition}:ssm:${region}:${accountId}:parameter/`;
+      this.parameterPrefix = `arn:${managedRole.partition}:ssm:${region}:${accountOf(this.scope)}:parameter/`;
     }
   }
 

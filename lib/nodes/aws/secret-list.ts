@@ -4,6 +4,7 @@ import { TerraformLocal } from "../../core/terraform";
 import { fillPlaceholders } from "../../machine/placeholders";
 import { SecretReference } from "../../machine/secrets/secret";
 import { renderTemplate } from "../../terraform/template";
+import { accountOf, regionOf } from "./location";
 
 const ID = "generated-secrets";
 
@@ -19,6 +20,8 @@ export function listSecrets(nodes: Construct, secrets: readonly SecretReference[
       mesosConstructsSecrets: Object.fromEntries(recipes),
       nodes: renderTemplate(nodes.node.path),
       pool,
+      account: accountOf(nodes),
+      region: regionOf(nodes),
     };
     nodes.node.tryRemoveChild(ID);
     new TerraformLocal(nodes, ID, JSON.parse(fillPlaceholders(JSON.stringify(list), () => "<hostname>")));

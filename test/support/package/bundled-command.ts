@@ -16,13 +16,18 @@ export function bundledCommand(): string {
 
 /** The path of the bundled program of the early check. */
 export function bundledEarlyCheck(): string {
-  return join(bundledCommand(), "..", EARLY_CHECK_PROGRAM);
+  return bundledStep(EARLY_CHECK_PROGRAM);
+}
+
+/** The path of a bundled program that synthesis copies into a stack's folder. */
+export function bundledStep(file: string): string {
+  return join(bundledCommand(), "..", file);
 }
 
 function bundleInto(folder: string): void {
   const options = ["--bundle", "--platform=node", "--log-level=error", `--outfile=${join(folder, "main.js")}`];
   output(join(ROOT, "node_modules/.bin/esbuild"), [join(ROOT, "cli/main.ts"), ...options]);
-  output(process.execPath, [join(ROOT, "scripts/packaging/early-check.js"), join(folder, EARLY_CHECK_PROGRAM)]);
+  output(process.execPath, [join(ROOT, "scripts/packaging/step-programs.js"), folder]);
 }
 
 function digestOfSources(): string {

@@ -1,13 +1,14 @@
 import { copyFileSync, mkdirSync, writeFileSync } from "fs";
 import { join } from "path";
 import { EARLY_CHECK_PROGRAM, EARLY_CHECK_VARIABLE } from "../../../lib/contracts/stack/early-check";
+import { SECRETS_PROGRAM } from "../../../lib/contracts/stack/secrets-step";
 import { shellQuote } from "../../../lib/machine/files/formats";
 import { installAwsCli } from "../aws/aws-cli";
-import { bundledEarlyCheck } from "../package/bundled-command";
+import { bundledEarlyCheck, bundledStep } from "../package/bundled-command";
 import { Terraform } from "./terraform";
 
 /**
- * Makes the next applies run the real early check, with the real AWS CLI. Without this call, it is off in all tests.
+ * Makes the next applies run the real early check and the real step for secrets, with the real AWS CLI. Without this call, the check is off.
  *
  * @param vendors the result of `VendorServers.start()`. Its proxy forwards nothing, so the check cannot reach a real vendor
  */
@@ -19,7 +20,8 @@ export function turnOnEarlyCheck(terraform: Terraform, vendors: Readonly<Record<
   mkdirSync(tools, { recursive: true });
   installAwsCli(tools);
   copyFileSync(bundledEarlyCheck(), join(terraform.directory, EARLY_CHECK_PROGRAM));
-  // Only the check gets these variables, so that the other steps keep their own AWS CLI. The step prefers JSII_NODE to node.
+  terraform.secretsProgram = bundledStep(SECRETS_PROGRAM);
+  // Only these two get the variables, so that the other steps keep their own AWS CLI. They prefer JSII_NODE to node.
   const variables = Object.entries({ ...vendors, NO_PROXY: vendors.no_proxy }).map(([name, value]) =>
     shellQuote(`${name}=${value}`),
   );

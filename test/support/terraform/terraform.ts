@@ -1,10 +1,11 @@
 import { spawn } from "child_process";
 import { once } from "events";
-import { copyFileSync, existsSync, readFileSync, writeFileSync } from "fs";
+import { copyFileSync, existsSync, readFileSync, rmSync, writeFileSync } from "fs";
 import { readFile } from "fs/promises";
 import { join } from "path";
 import { text } from "stream/consumers";
 import { TerraformStack } from "cdktf";
+import { SECRETS_PROGRAM } from "../../../lib/contracts/stack/secrets-step";
 import { EmbeddedAws } from "../../../scripts/embedded-aws/embedded-aws";
 import { Provider, sourceOf } from "../../../scripts/embedded-aws/providers";
 import { terraformProgram } from "../../../scripts/embedded-aws/terraform";
@@ -40,6 +41,9 @@ export class Terraform {
 
   /** Variables for the next commands, which override all others. */
   public variables: NodeJS.ProcessEnv = {};
+
+  /** The program of the step for secrets; see turnOnSecretsStep(). Without one, that step does nothing, even after a build. */
+  public secretsProgram?: string;
 
   /** Writes a stack to the folder, which also holds its state. */
   public write(stack: TerraformStack): void {
@@ -94,6 +98,10 @@ export class Terraform {
     const installed = this.install();
     // Some tests change the file themselves.
     overrideInNativeSyntax(this.directory);
+    rmSync(join(this.directory, SECRETS_PROGRAM), { force: true });
+    if (this.secretsProgram !== undefined) {
+      copyFileSync(this.secretsProgram, join(this.directory, SECRETS_PROGRAM));
+    }
     const prefix = this.namespace === undefined ? [] : ["nsenter", `--net=${this.namespace}`];
     const env = {
       ...this.aws.environment(terraformEnvironment(this.providers)),

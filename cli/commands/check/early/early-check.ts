@@ -2,11 +2,11 @@ import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { fileNameOf } from "../../../../lib/contracts/software/lock-file";
 import { EarlyCheckInput } from "../../../../lib/contracts/stack/early-check";
-import { mapTexts } from "../../../../lib/core/plain-object";
 import { isInS3 } from "../../../../lib/machine/software/s3-downloads";
 import { awsOf } from "../../../aws/account";
 import { lockFileOf, manifestsOf } from "../../../stacks/manifests";
-import { Provider, readStackIn, Stack } from "../../../stacks/stacks";
+import { readStackIn, Stack } from "../../../stacks/stacks";
+import { withValues } from "../../../stacks/step-values";
 import { notTried, Row } from "../findings";
 import { unmirrored } from "../mirror-checks";
 import { checkElasticIps } from "../network-checks";
@@ -31,7 +31,7 @@ export interface Outcome {
  * need it. Their secrets and objects can be created in between, so only their software and their quota count.
  */
 export async function earlyCheck({ stack, recordId, laterStacks, values }: EarlyCheckInput, directory: string): Promise<Outcome> {
-  const own = readStackIn(directory, stack).map((part) => withValues(part, new Map(values)));
+  const own = readStackIn(directory, stack).map((part) => withValues(part, values));
   const later = laterStacks.flatMap((name) => readStackIn(join(directory, "..", name), name)).filter(hasInstances);
   if (![...own, ...later].some(hasInstances)) {
     return { deployment: { kind: "without machines" }, rows: [] };
@@ -69,14 +69,6 @@ export async function earlyCheck({ stack, recordId, laterStacks, values }: Early
 
 function hasInstances(stack: Stack): boolean {
   return manifestsOf(stack).some(({ kind }) => kind !== "hosts");
-}
-
-/** Replaces the expressions in the settings of a stack's providers with their values. */
-function withValues(stack: Stack, values: ReadonlyMap<string, string | null>): Stack {
-  const all = stack.json.provider?.aws ?? [];
-  const aws = mapTexts<Provider[]>(all, (text) => (values.has(text) ? values.get(text) || undefined : text));
-  const provider = aws[all.indexOf(stack.provider ?? {})] ?? stack.provider;
-  return { ...stack, json: { ...stack.json, provider: { aws } }, provider, hasAmbiguousRegion: false };
 }
 
 async function checkSoftware(checks: SoftwareChecks, stack: Stack, all: readonly Stack[]): Promise<Row[]> {

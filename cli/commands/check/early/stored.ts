@@ -18,7 +18,7 @@ import { Located } from "./location";
 const CREATED = notTried("the deployment may create it");
 const NO_ACCOUNT = notTried("it needs the account");
 
-/** Each machine of a pool can have its own secrets, and one command creates them all. */
+/** Each machine of a pool can have its own secrets, and the time suffices only for a sample. */
 const MACHINES_OF_POOL = 5;
 
 export function checkStoredSecrets({ stack, aws, location }: Located): Promise<Row[]> {

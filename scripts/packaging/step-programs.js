@@ -1,4 +1,4 @@
-/** Bundles the program of the early check, which synthesis copies into the folder of each stack. Tests call this with the path of the result. */
+/** Bundles the programs of the early check and of the step for secrets, which synthesis copies into a stack's folder. Tests call this with a folder. */
 const { readFileSync } = require("node:fs");
 const { join } = require("node:path");
 const { build } = require("esbuild");
@@ -8,7 +8,7 @@ const ROOT = join(__dirname, "../..");
 /** How the library reads the names that mean "secret". */
 const READ_NAMES = 'readFileSync(join(PROGRAMS, "shared", "hiding.py"), "utf8")';
 
-/** @type {import("esbuild").Plugin} A stack's folder lacks the folder `programs`. Of all that the library reads there, the check needs one file. */
+/** @type {import("esbuild").Plugin} A stack's folder lacks the folder `programs`. Of all that the library reads there, these programs need one file. */
 const withoutPrograms = {
   name: "without programs",
   setup({ onLoad }) {
@@ -26,12 +26,16 @@ const withoutPrograms = {
   },
 };
 
-/** @type {(outfile: string) => Promise<string[]>} Returns the paths of the sources. */
-async function bundleEarlyCheck(outfile) {
+/** @type {(outdir: string) => Promise<string[]>} Returns the paths of the sources. */
+async function bundleStepPrograms(outdir) {
   const { metafile } = await build({
     absWorkingDir: ROOT,
-    entryPoints: ["cli/commands/check/early/main.ts"],
-    outfile,
+    entryPoints: {
+      "early-check": "cli/commands/check/early/main.ts",
+      "create-secrets": "cli/commands/create-secrets/step-main.ts",
+    },
+    outdir,
+    outExtension: { ".js": ".cjs" },
     bundle: true,
     metafile: true,
     platform: "node",
@@ -42,7 +46,7 @@ async function bundleEarlyCheck(outfile) {
 }
 
 if (require.main === module) {
-  void bundleEarlyCheck(process.argv[2]);
+  void bundleStepPrograms(process.argv[2]);
 }
 
-module.exports = { bundleEarlyCheck };
+module.exports = { bundleStepPrograms };

@@ -1,0 +1,20 @@
+// What a stack and the program that creates its secrets must agree on.
+import { StepValues } from "./step-values";
+
+/** The name of the step's `terraform_data` has this start, and ends with a digest of the stack's secrets. */
+export const SECRETS_STEP_PREFIX = "mesos_constructs_secrets_";
+
+/** Whether a Terraform address, or the name of a block, is that of the step. */
+export function isSecretsStep(address: string): boolean {
+  return address.replace(/^terraform_data\./, "").startsWith(SECRETS_STEP_PREFIX);
+}
+
+/** The program's file in the package's folder `build/cli`, and in the folder of each stack with generated secrets. */
+export const SECRETS_PROGRAM = "create-secrets.cjs";
+
+/** The program's input, as JSON in the variable `SECRETS_INPUT`. It reads everything else from the synthesized stack. */
+export interface SecretsStepInput {
+  readonly stack: string;
+  /** For the accounts and the regions in the lists of secrets, and for the profiles and the roles of the AWS providers. */
+  readonly values: StepValues;
+}

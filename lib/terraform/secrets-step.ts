@@ -1,0 +1,72 @@
+import { program } from "../bundler/program";
+import { SecretList, secretListsIn } from "../contracts/secrets/secret-list";
+import { isOfRecord } from "../contracts/stack/record-name";
+import { SECRETS_PROGRAM, SECRETS_STEP_PREFIX } from "../contracts/stack/secrets-step";
+import { stableDigest } from "../core/stable-digest";
+import { TerraformResource, TerraformStack } from "../core/terraform";
+import { networkOf } from "./aws-provider";
+import { JsonPasses } from "./json-passes";
+import {
+  accountSettings,
+  addStep,
+  Block,
+  blocksOf,
+  copyProgram,
+  localProgram,
+  programInput,
+  quotedText,
+  resourcesIn,
+  StackJson,
+  stepValues,
+} from "./step-program";
+
+/** All updates, and all other steps on machines, wait for an instance or a group. */
+const MACHINES = /^aws_(autoscaling_group|instance)$/;
+
+/** Adds the step that creates the missing secrets of a stack's machines, if they have generated ones. Call it once for each stack. */
+export function addSecretsStep(stack: TerraformStack): void {
+  let hasStep = false;
+  JsonPasses.of(stack).set("secrets", (json: StackJson) => {
+    const lists = secretListsIn(json.locals);
+    hasStep = lists.length > 0;
+    if (hasStep) {
+      const name = SECRETS_STEP_PREFIX + digestOf(lists, json);
+      addStep(json, name, stepBlock(stack, name, lists, json), blocksOf(resourcesIn(stack).filter(mustWait), json));
+    }
+    return json;
+  });
+  copyProgram(stack, SECRETS_PROGRAM, () => hasStep);
+}
+
+function mustWait(resource: TerraformResource): boolean {
+  const { terraformResourceType: type, friendlyUniqueId: name } = resource;
+  // The step refuses a new CA if it finds a cluster's volumes or its record. So they must not exist before a first step has succeeded.
+  const isTrace = type === "aws_ebs_volume" || (type === "aws_ssm_parameter" && isOfRecord(name));
+  return (MACHINES.test(type) || isTrace) && networkOf(resource) !== undefined;
+}
+
+/** Profiles and roles do not count, because they can differ between the computers that plan. */
+function digestOf(lists: readonly SecretList[], { provider }: StackJson): string {
+  const secrets = lists.map(({ mesosConstructsSecrets: recipes, pool }) => JSON.stringify([recipes, pool]));
+  const regions = (provider?.aws ?? []).map(({ alias, region }) => JSON.stringify([alias, region]));
+  return stableDigest([...secrets, ...regions].sort().join("\n")).slice(0, 16);
+}
+
+/**
+ * Different secrets make it a different resource. If a trigger repeated it instead, Terraform would destroy everything that leaves the stack
+ * before it creates a machine, but the drain of a removed pool waits for new agents. Without `create_before_destroy`, updates would wait like that.
+ *
+ * It refers to no other resource, because Terraform would pass on `create_before_destroy`.
+ */
+function stepBlock(stack: TerraformStack, name: string, lists: readonly SecretList[], json: StackJson): Block {
+  const settings = [...lists.flatMap(({ account, region }) => [account, region]), ...accountSettings(json)];
+  const values = stepValues(settings.filter((text) => text.includes("${")));
+  return {
+    "//": { metadata: { path: `${stack.node.path}/create secrets`, uniqueId: name } },
+    lifecycle: { create_before_destroy: true },
+    provisioner: localProgram(program("terraform/create-secrets.sh"), {
+      SECRETS_FILE: SECRETS_PROGRAM,
+      SECRETS_INPUT: programInput(`{stack = ${quotedText(stack.node.id)}, values = ${values}}`),
+    }),
+  };
+}
