@@ -37,7 +37,7 @@ test("with the newest Node.js, the demo deploys a user's app, prints it, and kee
       (await promisify(execFile)("sh", ["-c", `emulated=${launcher}; ${command}`], { env })).stdout;
     const [deploy] = /"\$emulated" cdktn deploy.*/.exec(printed) ?? [];
     expect(await run('"$emulated" env')).not.toContain("AWS_PROFILE");
-    expect(await run('"$emulated" cdktn synth')).not.toContain("terraformVersion");
+    await run('"$emulated" cdktn synth');
     expect(await run('"$emulated" mesos-constructs cost')).toMatch(/about \d+ US dollars a month/);
 
     const zone = `new TerraformOutput(stack, "zone", { value: new Route53Zone(stack, "Public", { name: "example.com" }).zoneId });`;

@@ -118,16 +118,14 @@ test("each rule between two networks uses the provider of its security group", (
   });
 });
 
-test("warns about a stack whose only provider has an alias, and keeps the cluster where it is", () => {
+test("refuses a stack whose only provider has an alias, unless the network names it", () => {
   const stack = emptyStack();
   new AwsProvider(stack, "aws", { alias: "prod", profile: "prod" });
   cluster(stack, newNetwork(stack));
-  expect(usedProviders(stack)).toEqual([undefined]);
-  expect(profiles(stack)).toEqual([""]);
-  expect(providerWarnings(stack)).toEqual([
-    "test/Network: every AWS provider of this stack has an alias, so Terraform uses the account and the region of your shell for this " +
-      "cluster; set provider on test/Network; if the cluster is deployed, choose a provider for its current account and region",
-  ]);
+  expect(() => stack.runAllValidations()).toThrow(
+    "[test/Network] every AWS provider of this stack has an alias, so Terraform would use the account and the region of your shell for this " +
+      "cluster; set provider on test/Network; if the cluster is deployed, add an AwsProvider without an alias",
+  );
 });
 
 describe("with an aspect that sets providers", () => {

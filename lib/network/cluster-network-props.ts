@@ -189,8 +189,8 @@ export interface ClusterNetworkAttributes {
    * The common name grants no access, because each cluster trusts only its own CA. Clusters whose subnets have no /24 in common do not need
    * the property. Route 53 allows 100 weighted records of one name, and so 100 clusters.
    *
-   * To change the value, remove the autoscaling pools from all clusters, and run `create-secrets` before you add them again. Do not remove a
-   * value that differs from `domainName`: the plan only warns with an `IMPACT` line, and the agents' certificates lack the new name.
+   * To change the value, remove the autoscaling pools from all clusters, and deploy. Then add them again with the new value. While the
+   * stack has such a pool, a plan refuses to change the name, because the agents' certificates would lack the new one.
    *
    * Synthesis finds a missing or mismatched value only within one CDK app, and only if both networks have the same `vpcId` or `reverseZoneId`.
    * Otherwise, the second cluster's deployment fails, and the first cluster's records stay. If you plan two new clusters with different values

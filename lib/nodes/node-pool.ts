@@ -49,6 +49,7 @@ export interface NodePoolProps extends MachineOptions {
 
   /**
    * Number of machines in each batch of a rolling update, which needs `access`. The next batch starts when these machines are healthy.
+   * It must be 1 if the pool runs a service with a leader, such as Marathon.
    *
    * @default - a round number that results in at most ten batches
    */

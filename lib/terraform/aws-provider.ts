@@ -120,13 +120,14 @@ function checkFollowers(network: ProviderOwner, scopes: readonly Construct[]) {
   const regions = new Map([...byName.keys()].map((name) => [name, literalRegion(providers.named(name))]));
   const arns = foreignArns(elements, (element) => regions.get(providerName(element)));
   return {
-    errors: [provider && byName.has(provider.fqn) ? missingInStack(network, provider, providers) : undefined, ...arns.errors],
-    // Not errors, because such stacks are deployed.
+    errors: [
+      provider && byName.has(provider.fqn) ? missingInStack(network, provider, providers) : undefined,
+      provider === undefined && byName.has(DEFAULT) ? withoutDefault(network, providers) : undefined,
+      ...arns.errors,
+    ],
     warnings: [
       ...arns.warnings,
-      provider === undefined && byName.has(DEFAULT)
-        ? withId("no-default-provider", withoutDefault(network, providers))
-        : undefined,
+      // Two providers can have the same account and region, which synthesis cannot see.
       byName.size > 1 ? withId("mixed-providers", mixed(network, byName)) : undefined,
       ...[...byName.keys()].flatMap((name) =>
         defaultTagWarnings(providers.named(name), () => elements.filter((each) => providerName(each) === name)),
@@ -174,8 +175,8 @@ function withoutDefault(network: ProviderOwner, providers: StackProviders): Erro
   return providers.aws.length === 0 || providers.named(DEFAULT) !== undefined
     ? undefined
     : {
-        what: "every AWS provider of this stack has an alias, so Terraform uses the account and the region of your shell for this cluster",
-        fix: `set provider on ${network.node.path}; if the cluster is deployed, choose a provider for its current account and region`,
+        what: "every AWS provider of this stack has an alias, so Terraform would use the account and the region of your shell for this cluster",
+        fix: `set provider on ${network.node.path}; if the cluster is deployed, add an AwsProvider without an alias for its current account and region instead`,
       };
 }
 

@@ -103,18 +103,22 @@ test("a deployed cluster that shares its own domain changes only its wildcard re
   expect(JSON.parse(after)).toEqual(JSON.parse(before));
 });
 
-test("the state has a warning for the plan that removes sharedPtrDomain, unless that keeps the name", () => {
-  const triggersWith = (attributes: Attributes) => {
+test("a plan refuses to change the name of deployed wildcard records", () => {
+  const pinWith = (attributes: Attributes) => {
     const network = importNetwork(Testing.app(), "staging", attributes);
     sharedPtrRecords(network);
-    const notices = Synthesized.of(TerraformStack.of(network)).resources("terraform_data");
-    return Object.values(notices).flatMap((notice) => Object.keys(notice.triggers_replace as object));
+    const { resource } = Synthesized.of(TerraformStack.of(network)).json;
+    return Object.entries(resource.terraform_data).find(([, block]) => JSON.stringify(block).includes("set sharedPtrDomain to"));
   };
-  expect([SHARED, { sharedPtrDomain: "staging.example.internal" }, {}].map(triggersWith)).toEqual([
-    [expect.stringMatching(/^IMPACT: if this run removes sharedPtrDomain .* TLS to its agents fails/)],
-    [],
-    [],
-  ]);
+  const [shared, removed] = [SHARED, {}].map(pinWith);
+  const pin = (input: string) => ({
+    input,
+    depends_on: [expect.stringMatching(/^aws_route53_record\.Network_SharedPtr_/)],
+    lifecycle: { ignore_changes: ["input"], postcondition: [{ condition: `\${self.input == "${input}"}` }] },
+  });
+  expect(shared?.[1]).toMatchObject(pin("example.internal"));
+  // The same resource keeps the deployed domain, and compares it with the new one.
+  expect(removed).toMatchObject([shared?.[0], pin("staging.example.internal")]);
 });
 
 test("a plan fails only for wildcard records of its subnets with a different name", () => {

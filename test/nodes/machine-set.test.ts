@@ -1,30 +1,31 @@
 import { Testing } from "cdktf";
-import { MachineAccess, MarathonService, NodeGroup, NodePool, NodePoolProps } from "../../lib";
+import { DefaultSetting, MachineAccess, MarathonService, NodeGroup, NodePool, NodePoolProps } from "../../lib";
 import { archive, LIBRARY, smallCluster } from "../marathon/marathons";
-import { newNetwork, newStack, warnings } from "../support/cluster";
+import { newNetwork, newStack } from "../support/cluster";
 import { emptyStack, newHosts } from "../support/stacks/hosts";
 
 const access = MachineAccess.systemsManager();
 
-function batchWarnings(props: Omit<NodePoolProps, "network">): string[] {
+const marathonOnPool = (props: Omit<NodePoolProps, "network">) => () => {
   const { stack, network, masters } = smallCluster();
   const nodes = new NodePool(stack, "Pool", { network, ...props });
   new MarathonService(stack, "Marathon", { masters, nodes, packages: archive(), nativeJavaLibrary: LIBRARY });
-  return warnings(stack).filter((warning) => warning.includes("batchSize"));
-}
+};
 
-test("warns if a pool restarts several instances of a service with a leader together", () => {
-  expect(batchWarnings({ access, size: 3, batchSize: 3 })).toEqual([
-    "test/Pool: batchSize should be 1 for instances of Marathon, because larger batches could lose the quorum or the leader, got 3; " +
+test("refuses a pool that restarts several instances of a service with a leader together", () => {
+  expect(marathonOnPool({ access, size: 3, batchSize: 3 })).toThrow(
+    "[test/Pool] batchSize must be 1 for instances of Marathon, because larger batches could lose the quorum or the leader, got 3; " +
       "set batchSize to 1, or move this service to a NodeGroup",
-  ]);
-  expect(batchWarnings({ access, size: 11 })).toEqual([expect.stringContaining("got 2;")]);
+  );
+  expect(marathonOnPool({ access, size: 11 })).toThrow("got 2;");
 });
 
-test.each([{ access, size: 3 }, { access, size: 1, batchSize: 3 }, { size: 11 }])(
-  "does not warn if instances restart one at a time or never: %#",
-  (props) => expect(batchWarnings(props)).toEqual([]),
-);
+test.each([
+  { access, size: 3 },
+  { access, size: 1, batchSize: 3 },
+  { access, size: 11, batchSize: 1 },
+  { size: 11, ignoreDefaults: [DefaultSetting.ACCESS] },
+])("accepts instances that restart one at a time or never: %#", (props) => expect(marathonOnPool(props)).not.toThrow());
 
 test("lists the permissions that a component needs on existing hosts", () => {
   const hosts = newHosts(emptyStack(), [1]);

@@ -1,5 +1,3 @@
-import { readFileSync } from "fs";
-import { join } from "path";
 import { Construct } from "constructs";
 import * as library from "../../lib";
 import {
@@ -18,7 +16,7 @@ import {
 } from "../../lib";
 import { Fn, TerraformStack, Testing } from "../../lib/core/terraform";
 import PROPERTIES from "../../lib/properties/properties.json";
-import { newNetwork, newStack, warnings } from "../support/cluster";
+import { newNetwork, newStack } from "../support/cluster";
 
 const NETWORK = { cidrBlock: "10.0.0.0/16", availabilityZones: ["eu-west-1a"], domainName: "example.internal" };
 
@@ -85,12 +83,11 @@ test("shows no value that could contain a password", () => {
   );
 });
 
-test("warns about unknown properties, which can come from shared options", () => {
+test("rejects unknown properties, even from shared options", () => {
   const { stack, network } = clusterNetwork();
-  const nodes = new NodeGroup(stack, "Nodes", { ...{ network, team: "data", securityGroupId: "sg-1" } });
-  const warnings = nodes.node.metadata.map(({ data }) => String(data).replace(" [ack: unknown-property]", ""));
-  expect(warnings).toContain("the property team does not exist and has no effect; remove it");
-  expect(warnings).toContain("the property securityGroupId does not exist and has no effect; did you mean securityGroupIds?");
+  expect(() => new NodeGroup(stack, "Nodes", { ...{ network, team: "data", securityGroupId: "sg-1" } })).toThrow(
+    /the property team does not exist and has no effect; remove it.*securityGroupId does not exist .*; did you mean securityGroupIds\?/s,
+  );
 });
 
 function clusterNetwork() {
@@ -98,20 +95,19 @@ function clusterNetwork() {
   return { stack, network: new ClusterNetwork(stack, "Network", NETWORK) };
 }
 
-test("rejects unknown properties with the context that the examples set", () => {
-  const { context } = JSON.parse(readFileSync(join(__dirname, "../../cdktf.json"), "utf8"));
-  const stack = new TerraformStack(Testing.app({ context }), "Stack");
+test("rejects unknown properties of constructs and methods, whatever the context says", () => {
+  const stack = new TerraformStack(Testing.app({ context: { "mesos-constructs:strictProperties": false } }), "Stack");
   const network = new ClusterNetwork(stack, "Network", NETWORK);
   expect(() => new NodeGroup(stack, "A", { network, ...{ count: 5 } })).toThrow(
     "[Stack/A] the property count does not exist and has no effect; did you mean size?",
   );
   expect(() => new NodeGroup(stack, "B", { network, access: MachineAccess.ssh({ usr: "admin" } as never) })).toThrow(
-    "[Stack/B] in MachineAccess.ssh(), the property options.usr does not exist and has no effect; did you mean options.user?",
+    "[MachineAccess.ssh()] the property options.usr does not exist and has no effect; did you mean options.user?",
   );
 });
 
 test("suggests no unrelated property for a short name", () => {
-  const stack = new TerraformStack(Testing.app({ context: { "mesos-constructs:strictProperties": true } }), "Stack");
+  const stack = new TerraformStack(Testing.app(), "Stack");
   const network = new ClusterNetwork(stack, "Network", NETWORK);
   expect(() => new NodeGroup(stack, "A", { network, ...{ tls: true } })).toThrow(
     "tls does not exist and has no effect; remove it",
@@ -174,16 +170,15 @@ test.each([
   expect(call).toThrow(message);
 });
 
-test("warns about an object in a template string", () => {
+test("rejects an object in a template string", () => {
   const stack = newStack();
   const nodes = new NodeGroup(stack, "Nodes", { network: newNetwork(stack), size: 1 });
-  new library.MachineContent(stack, "Mine", {
+  const content = {
     nodes,
     sysctls: { "vm.a": `${{}}` },
     files: [{ path: "/etc/a", content: `token=${Secret.fromParameter("/a")}` }],
-  });
-  expect(warnings(stack)).toEqual([
-    expect.stringContaining("files[0].content contains [object Object]"),
-    expect.stringContaining("sysctls.vm.a contains [object Object]"),
-  ]);
+  };
+  expect(() => new library.MachineContent(stack, "Mine", content)).toThrow(
+    /files\[0\].content contains \[object Object\].*sysctls.vm.a contains \[object Object\]/s,
+  );
 });

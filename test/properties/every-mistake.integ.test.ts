@@ -21,7 +21,6 @@ function attemptsOf(name: string): (mistakes: Readonly<Record<string, unknown>>)
   const fixtures = new Fixtures();
   const valid = MISTAKES[name].valid(fixtures);
   const scope = new Construct(fixtures.stack, "Strict");
-  scope.node.setContext("mesos-constructs:strictProperties", true);
   return (mistakes) => {
     const props = Object.entries(mistakes).reduce((values, [place, value]) => withValue(values, place.split("."), value), valid);
     try {

@@ -1,4 +1,3 @@
-import { Testing } from "cdktf";
 import { Construct } from "constructs";
 import { MesosCluster } from "../../lib";
 import { checkProperties } from "../../lib/properties/check-properties";
@@ -7,8 +6,7 @@ import { INTERFACES } from "../../lib/properties/property-types";
 import { fixForUnknown, typeAt } from "../../lib/properties/unknown-properties";
 import { newStack, warnings } from "../support/cluster";
 
-const strictStack = () => newStack("test", Testing.app({ context: { "mesos-constructs:strictProperties": true } }));
-const check = (type: string, props: object) => () => checkProperties(new Construct(strictStack(), "Part"), type, props);
+const check = (type: string, props: object) => () => checkProperties(new Construct(newStack(), "Part"), type, props);
 
 describe("a name from the AWS CDK", () => {
   test.each([
@@ -69,7 +67,7 @@ describe("a name from the AWS CDK", () => {
   });
 
   test("is refused before a method of a strict MesosCluster misses the value", () => {
-    const cluster = new MesosCluster(strictStack(), "Cluster", { name: "prod" });
+    const cluster = new MesosCluster(newStack(), "Cluster", { name: "prod" });
     expect(() => cluster.addJob("Report", { command: "./report" } as never)).toThrow(
       /^\[test\/Cluster\/Report\] .* did you mean options\.cmd\?/,
     );
@@ -100,7 +98,7 @@ describe("a misplaced property", () => {
     [{ autoScaling: { max: 5 } }, "set instances, because the library has no autoscaler for applications"],
     [{ connections: [] }, "call connections.allowTo()"],
   ])("in addApplication(), %j is told its place", (options, advice) => {
-    const cluster = new MesosCluster(strictStack(), "Cluster", { name: "prod" });
+    const cluster = new MesosCluster(newStack(), "Cluster", { name: "prod" });
     expect(() => cluster.addApplication("Shop", options as never)).toThrow(advice);
   });
 

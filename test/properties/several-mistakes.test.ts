@@ -30,7 +30,7 @@ function application(props: object): string[] {
 }
 
 describe("a newcomer's mistakes in a hardened cluster", () => {
-  const app = Testing.app({ context: { "mesos-constructs:strictProperties": true } });
+  const app = Testing.app();
   const stack = newStack("company", app);
   new mesos.MachineDefaults(stack, "Defaults", { access: mesos.MachineAccess.systemsManager() });
   const nodes = new mesos.NodeGroup(stack, "Nodes", { network: newNetwork(stack), instanceType: "m6i.xlarge" });

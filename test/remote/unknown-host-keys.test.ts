@@ -1,66 +1,65 @@
-import { App } from "cdktf";
-import { MachineAccess, MachineImage, NodeGroup, NodePool, SshAccessOptions, ZooKeeperEnsemble } from "../../lib";
-import { newNetwork, newStack, warnings } from "../support/cluster";
+import * as mesos from "../../lib";
+import { newNetwork, newStack, Synthesized } from "../support/cluster";
 import { emptyStack, newHosts } from "../support/stacks/hosts";
 
 const KEY = "ssh-ed25519 AAAA";
-const image = MachineImage.ami("ami-1");
 
-/** Warnings about two groups, a pool, and hosts with the same access. */
-function warningsFor(access: MachineAccess): string[] {
-  const stack = newStack();
-  const network = newNetwork(stack);
-  new NodeGroup(stack, "Masters", { network, image, access, size: 2, hostnamePrefix: "master" });
-  new NodeGroup(stack, "Others", { network, image, access, size: 1, hostnamePrefix: "other" });
-  new NodePool(stack, "Agents", { network, image, access, size: 2 });
-  if (access._ssh !== undefined) {
-    newHosts(stack, [1, 2], { access });
-  }
-  return warnings(stack);
-}
+/** Each kind of machines. The named ones are host-1 and host-2. */
+const MACHINES = {
+  group(access: mesos.MachineAccess, stack = newStack()) {
+    new mesos.NodeGroup(stack, "Hosts", { network: newNetwork(stack), access, size: 2, hostnamePrefix: "host" });
+  },
+  hosts(access: mesos.MachineAccess) {
+    newHosts(emptyStack(), [1, 2], { access });
+  },
+  pool(access: mesos.MachineAccess, stack = newStack()) {
+    new mesos.NodePool(stack, "Pool", { network: newNetwork(stack), access, size: 2 });
+  },
+  scaling(access: mesos.MachineAccess, stack = newStack()) {
+    const zooKeeper = new mesos.ZooKeeperEnsemble(stack, "ZooKeeper", { network: newNetwork(stack), size: 1 });
+    const masters = new mesos.MesosMasters(stack, "Masters", { zooKeeper, size: 1, security: mesos.ClusterSecurity.open() });
+    new mesos.MesosAgentPool(stack, "Pool", { masters, access, scaling: mesos.AgentScaling.between(1, 2) });
+  },
+};
 
-const warningsForSsh = (options: SshAccessOptions) => warningsFor(MachineAccess.ssh(options));
+const create = (kind: keyof typeof MACHINES, options?: mesos.SshAccessOptions) => () =>
+  MACHINES[kind](mesos.MachineAccess.ssh(options));
 
-test("warns once about access without host keys", () => {
-  const warning =
-    "test/Masters: SSH does not verify the host keys of any machine, which allows man-in-the-middle attacks; " +
-    "set `hostKeys` or `hostCertificateAuthority` in MachineAccess.ssh()";
-  expect(warningsForSsh({})).toEqual([warning]);
-  expect(warningsForSsh({ hostKeys: {}, bastion: { host: "bastion.example.com", hostKey: KEY } })).toEqual([warning]);
+describe.each(["group", "hosts"] as const)("the named machines of %s", (kind) => {
+  test.each<mesos.SshAccessOptions | undefined>([
+    undefined,
+    { strictHostKeyChecking: true },
+    { hostKeys: {}, bastion: { host: "bastion.example.com", hostKey: KEY } },
+  ])("refuse the options %j", (options) => {
+    expect(create(kind, options)).toThrow(
+      "[test/Hosts] access must verify the host keys of host-1, host-2, or SSH allows man-in-the-middle attacks; list them in " +
+        "`hostKeys` or set `hostCertificateAuthority` in MachineAccess.ssh(), or accept any key with `strictHostKeyChecking: false`",
+    );
+  });
+
+  test("need a key each", () => {
+    expect(create(kind, { hostKeys: { "host-1": KEY } })).toThrow("must verify the host keys of host-2,");
+    expect(create(kind, { hostKeys: { "host-1": KEY, "host-2": KEY } })).not.toThrow();
+  });
 });
 
-test("warns about each access object in each app", () => {
-  const access = MachineAccess.ssh();
-  const hosts = (stack = emptyStack(), way = access, first = 1) =>
-    newHosts(stack, [first], { access: way }, `Hosts${first}`).node.path;
-  const stack = emptyStack();
-  const paths = [hosts(stack), hosts(stack, MachineAccess.ssh(), 2)];
-  hosts(stack, access, 3);
-  expect(warnings(stack).map((line) => line.split(":")[0])).toEqual(paths);
-  const app = new App();
-  const [one, two] = ["one", "two"].map((id) => emptyStack(id, app));
-  [one, two].forEach((each, index) => hosts(each, access, index + 1));
-  expect([one, two].map((each) => warnings(each).length)).toEqual([1, 0]);
+test.each(["pool", "scaling"] as const)("hostKeys are not enough for %s", (kind) => {
+  expect(create(kind, { hostKeys: { "pool-0001": KEY, "pool-0002": KEY } })).toThrow(
+    /^\[test\/Pool.*the host keys of a pool, .*; set `hostCertificateAuthority` .*`strictHostKeyChecking: false`/,
+  );
 });
 
-test("lists machines without a host key, and pools", () => {
-  expect(warningsForSsh({ hostKeys: { "master-1": KEY, "other-1": KEY } })).toEqual([
-    "test/Masters: SSH does not verify the host keys of master-2, which allows man-in-the-middle attacks; add their keys to `hostKeys`",
-    "test/Agents: SSH does not verify the host keys of pools, which allows man-in-the-middle attacks; set `hostCertificateAuthority`",
-    "test/Hosts: SSH does not verify the host keys of host-1, host-2, which allows man-in-the-middle attacks; add their keys to `hostKeys`",
-  ]);
+test.each(["group", "hosts", "pool", "scaling"] as const)("%s accepts an authority, and the opt-out", (kind) => {
+  expect(create(kind, { hostCertificateAuthority: KEY })).not.toThrow();
+  expect(create(kind, { strictHostKeyChecking: false })).not.toThrow();
 });
 
-test("does not warn about an authority, hosts with known keys, and Systems Manager", () => {
-  expect(warningsForSsh({ hostCertificateAuthority: KEY })).toEqual([]);
-  expect(warningsFor(MachineAccess.systemsManager())).toEqual([]);
-  const stack = emptyStack();
-  newHosts(stack, [1, 2], { access: MachineAccess.ssh({ hostKeys: { "host-1": KEY, "host-2": KEY } }) });
-  expect(warnings(stack)).toEqual([]);
-});
-
-test("warns about dedicated machines of a component", () => {
-  const stack = newStack();
-  new ZooKeeperEnsemble(stack, "ZooKeeper", { network: newNetwork(stack), image, access: MachineAccess.ssh() });
-  expect(warnings(stack)).toEqual([expect.stringMatching(/^test\/ZooKeeper\/Nodes: SSH does not verify the host keys/)]);
+test("the opt-out changes nothing in the stack, and the listed keys are still verified", () => {
+  const [strict, lenient] = [{}, { strictHostKeyChecking: false }].map((options) => {
+    const stack = newStack();
+    MACHINES.group(mesos.MachineAccess.ssh({ hostKeys: { "host-1": KEY, "host-2": KEY }, ...options }), stack);
+    return JSON.stringify(Synthesized.of(stack).json);
+  });
+  expect(lenient).toBe(strict);
+  expect(lenient).toContain(`"host_key":"${KEY}"`);
 });

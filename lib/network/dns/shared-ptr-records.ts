@@ -1,8 +1,9 @@
 import { Construct } from "constructs";
 import { DataAwsRoute53Records, Route53Record } from "../../core/aws";
 import { ConfigurationError } from "../../core/errors";
-import { lastingAddr } from "../../core/lasting-path";
-import { Fn, ref, TerraformIterator, TerraformResource, Token } from "../../core/terraform";
+import { lastingAddr, lastingPath } from "../../core/lasting-path";
+import { Fn, ref, TerraformIterator, Token } from "../../core/terraform";
+import { StackRecord } from "../../record/stack-record";
 import { eachItem, expression } from "../../terraform/template";
 import { escapeTemplate } from "../../terraform/template-text";
 import { firstAddressesOf24, reverseName } from "../addresses";
@@ -37,12 +38,11 @@ export function sharedPtrRecords(network: IClusterNetwork): Route53Record {
     return present;
   }
   registerWriter(network);
-  announceRemoval(network);
   const count = 'pow(2, max(0, 24 - tonumber(split("/", subnet)[1])))';
   const first = 'cidrhost(format("%s/24", cidrhost(subnet, 256 * i)), 0)';
   const subnets = network.subnetCidrBlocks.map(expression).join(", ");
   const blocks = `toset(flatten([for subnet in [${subnets}] : [for i in range(${count}) : ${first}]]))`;
-  return new Route53Record(network as Construct, ID, {
+  const records = new Route53Record(network as Construct, ID, {
     forEach: TerraformIterator.fromList(Token.asList(ref(blocks))),
     zoneId: reverseZoneOf(network, eachItem("key")),
     name: `*${Fn.trimprefix(reverseName(eachItem("key")), "0")}`,
@@ -51,6 +51,8 @@ export function sharedPtrRecords(network: IClusterNetwork): Route53Record {
     records: [sharedPtrName(network)],
     ...(network._sharedPtrDomain === undefined ? {} : ownCopy(network, blocks)),
   });
+  pinDomain(network, records);
+  return records;
 }
 
 /**
@@ -90,20 +92,15 @@ function checkOtherCopies(network: IClusterNetwork, id: string, zoneId: string, 
   });
 }
 
-/**
- * Makes the plan that removes `sharedPtrDomain` warn, because Terraform prints the triggers that a resource loses. Nothing can refuse that plan:
- * its stack equals one that never had the property, and such stacks must not change.
- */
-function announceRemoval(network: IClusterNetwork): void {
-  const { domainName, _sharedPtrDomain: domain = domainName } = network;
-  if (domain === domainName) {
-    return;
-  }
-  const impact =
-    "IMPACT: if this run removes sharedPtrDomain but keeps a closed pool with scaling, TLS to its agents fails, because their " +
-    "certificates lack the new reverse name; keep the property";
-  const notice = new TerraformResource(network as Construct, `${ID}Notice`, { terraformResourceType: "terraform_data" });
-  notice.addOverride("triggers_replace", { [impact]: domain });
+/** The certificates of running agents contain the name. The pin leaves the stack with the records, so the domain can change then. */
+function pinDomain(network: IClusterNetwork, records: Route53Record): void {
+  StackRecord.of(network).pin(network, {
+    key: `shared PTR domain of ${lastingPath(network)}`,
+    value: network._sharedPtrDomain ?? network.domainName,
+    loss: "break TLS to the agents of autoscaling pools, whose certificates lack the new reverse name",
+    property: "sharedPtrDomain",
+    after: () => [records],
+  });
 }
 
 /** Rejects a second network with records in the same subnets, unless both agree on the name. Route 53 would refuse them during the apply. */

@@ -104,6 +104,10 @@ export class AwsMachines {
   /** Takes the members of a group, or one entry for a pool. Plans then report those that need attention. */
   public setMachines(machines: readonly MachineResources[]): void {
     this.machines.push(...machines);
+    this.security.ensureOutboundRules(
+      machines.map(({ resource }) => resource),
+      this.outbound?.proxy,
+    );
     reportPendingChanges(this.nodes, this);
     reportStoppedInstances(this.nodes, this);
     DeletionProtection.of(this.nodes).addMachines(() =>

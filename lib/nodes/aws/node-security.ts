@@ -1,39 +1,39 @@
 import { Construct } from "constructs";
 import { SSH_PORT } from "../../contracts/manifests/access";
-import { checkLater } from "../../core/check-later";
 import { ConfigurationError } from "../../core/errors";
 import { lastingId } from "../../core/lasting-path";
-import { WarningDetails } from "../../core/warning-ids";
+import { TerraformResource } from "../../core/terraform";
 import { warn } from "../../core/warnings";
-import { IClusterNetwork } from "../../network/cluster-network";
+import { OutboundSettings } from "../../machine/outbound";
+import { guardDefaultGroup } from "../../migrations/default-security-group";
+import { ClusterNetwork, IClusterNetwork } from "../../network/cluster-network";
 import { readableName } from "../../network/names";
 import { networkContextOf } from "../../network/network-context";
 import { ComponentSecurityGroup } from "../../network/security-groups/component-security-group";
 import { Connections } from "../../network/security-groups/connections";
 import { Port } from "../../network/security-groups/port";
+import { addDependency, removeDependency } from "../../terraform/dependencies";
+import { createUntraced } from "../../terraform/untraced";
 import { MachineOptions } from "../machine-options";
 
 /** Security groups of an interface: the default quota, and the largest possible one. */
 const DEFAULT_MAX_SECURITY_GROUPS = 5;
 const MAX_SECURITY_GROUPS = 16;
 
-const NO_OUTBOUND_RULES: WarningDetails = {
-  id: "no-outbound-rules",
-  what: "these machines have content but get no security group with outbound rules, which they need to reach packages and Systems Manager",
-  fix: "set securityGroupIds to a group with such rules, or use `connections` of a MachineContent on these machines, which creates one",
-};
-
-/** Security groups of machines: those of their components, the user's own groups, and one for SSH if `sshCidrs` is set. */
+/** Security groups of machines: those of their components, the user's own groups, one for SSH, and one for outbound connections. */
 export class NodeSecurityGroups {
   private readonly ids: string[] = [];
 
   /** The only group that is known to have no outbound rules. */
   private readonly sshGroupId?: string;
 
+  /** Set while the machines have the group of `ensureOutboundRules()`. */
+  private removeFallback?: () => void;
+
   public constructor(
     private readonly scope: Construct,
-    network: IClusterNetwork,
-    options: MachineOptions,
+    private readonly network: IClusterNetwork,
+    private readonly options: MachineOptions,
   ) {
     options.securityGroupIds?.forEach((id) => this.addId(id));
     if ((options.sshCidrs ?? []).length > 0) {
@@ -52,13 +52,42 @@ export class NodeSecurityGroups {
   }
 
   public add(connections: Connections): void {
+    this.removeFallback?.();
     this.addId(connections.securityGroupId);
   }
 
-  /** For content that brings no group. Only warns if the machines get none, because a new group would change deployed stacks. */
-  public expectOutboundRules(): void {
-    checkLater(this.scope, () => ({ warnings: this.ids.every((id) => id === this.sshGroupId) ? [NO_OUTBOUND_RULES] : [] }));
+  /**
+   * Gives machines a group with outbound rules until a component brings one. Every first boot needs packages and Systems Manager. An
+   * aspect could not add this group later, because cdktf finds references to other stacks before aspects run.
+   */
+  public ensureOutboundRules(instances: readonly TerraformResource[], proxy: OutboundSettings["proxy"]): void {
+    const { scope, network, ids } = this;
+    if (ids.some((id) => id !== this.sshGroupId)) {
+      return;
+    }
+    const group = createUntraced(ComponentSecurityGroup, scope, "Outbound", {
+      networkContext: networkContextOf(network),
+      name: `${lastingId(scope)}-outbound`,
+      description: `Outbound connections of ${readableName(lastingId(scope))}`,
+      tags: this.options.tags,
+      proxy,
+    });
+    const rules = ComponentSecurityGroup.outboundRulesOf(group.connections);
+    instances.forEach((instance) => addDependency(instance, rules));
+    this.add(group.connections);
+
+    this.removeFallback = () => {
+      instances.forEach((instance) => rules.forEach((rule) => removeDependency(instance, rule)));
+      ids.pop();
+      scope.node.tryRemoveChild(group.node.id);
+      this.removeFallback = undefined;
+    };
+    if (!(network instanceof ClusterNetwork) && this.sshGroupId === undefined) {
+      guardDefaultGroup(scope, () => this.removeFallback !== undefined);
+    }
   }
+
+  public expectOutboundRules(): void {}
 
   public get groupIds(): string[] {
     return [...this.ids];

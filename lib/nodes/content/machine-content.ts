@@ -16,8 +16,7 @@ import { contentRole } from "./content-role";
  * New machines get the content at their first boot. With `access`, a rolling update applies changes to running machines, and restarts the units
  * of the changed content. Removing the content stops its units, and deletes its files and downloads. Users, packages, directories, and volumes stay.
  *
- * Machines in AWS get their outbound rules from their components. If they run no component, set their `securityGroupIds`, or use `connections`,
- * which creates a group with these rules. Otherwise, synthesis warns.
+ * Machines in AWS can connect to ports 80 and 443, unless they have only your own security groups. Open other ports with `connections`.
  * @example
  * new MachineContent(stack, "Banner", { nodes: pool.nodes, files: [{ path: "/etc/motd", content: "Managed by Terraform\n" }] });
  */
@@ -50,7 +49,6 @@ export class MachineContent extends Construct implements IConnectable {
     if (securityGroupId !== undefined) {
       this.addGroup(securityGroupId);
     }
-    machines.aws?.security.expectOutboundRules();
     checkLater(this, () => {
       const findings = machines.builders.map((builder) => contentFindings(path, builder, machines.users !== undefined));
       const errors = findings.flatMap((each) => each.errors);

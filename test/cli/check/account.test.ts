@@ -16,7 +16,8 @@ const VARIABLE = "${var.value}";
 
 /** Synthesizes machines for each provider. Returns a function that reads the stack as the commands do. */
 function synthesize(configs: AwsProviderConfig[], isPassed = true) {
-  const app = new App({ outdir: output });
+  // Validation refuses machines that use none of the providers, but commands also read older stacks.
+  const app = new App({ outdir: output, skipValidation: !isPassed });
   const stack = new TerraformStack(app, "mesos");
   configs.forEach((config, index) => {
     const provider = new AwsProvider(stack, `aws${index}`, { region: "eu-west-1", ...config });

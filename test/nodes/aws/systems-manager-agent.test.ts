@@ -38,7 +38,7 @@ test.each<[string, mesos.MachineDefaultsProps]>([
 test.each<[string, mesos.MachineDefaultsProps]>([
   ["Ubuntu", { access: DEBIAN.access }],
   ["SSH", { ...DEBIAN, access: mesos.MachineAccess.ssh({ strictHostKeyChecking: false }) }],
-  ["no access", { ...DEBIAN, access: undefined }],
+  ["no access", { ...DEBIAN, access: undefined, ignoreDefaults: [mesos.DefaultSetting.ACCESS] }],
   ["the user's image", { ...DEBIAN, image: mesos.MachineImage.ami("ami-1") }],
 ])("it says nothing with %s", (_, defaults) => {
   expect(warned(defaults)).toEqual([]);
@@ -53,6 +53,28 @@ test.each<[string, Partial<mesos.MachineContentProps>]>([
   ["a script", { files: [{ path: "/opt/install", content: "snap install amazon-ssm-agent --classic\n" }] }],
 ])("it says nothing if the content installs the agent with %s", (_, content) => {
   expect(warned(DEBIAN, content)).toEqual([]);
+});
+
+describe("without access", () => {
+  const { operatingSystem } = DEBIAN;
+  const image = mesos.MachineImage.ami("ami-1");
+
+  test("synthesis fails for each kind of nodes with Debian's image, and prints the choices", () => {
+    const error = "access is required, .* images of Debian 12 lack; .*MachineAccess.ssh.*ignoreDefaults: .DefaultSetting.ACCESS.";
+    expect(() => warned({ operatingSystem })).toThrow(new RegExp(`(${error}.*){3}`, "s"));
+  });
+
+  test.each([mesos.OperatingSystem.CENTOS_7, mesos.OperatingSystem.RHEL_7])("it fails for every image of %s", (system) => {
+    const stack = newStack();
+    new mesos.NodeGroup(stack, "Nodes", { network: newNetwork(stack), operatingSystem: system, image });
+    expect(() => stack.runAllValidations()).toThrow("[test/Nodes] access is required");
+  });
+
+  test("it accepts Ubuntu, the user's image of Debian, and content that installs the agent", () => {
+    expect(warned({})).toEqual([]);
+    expect(warned({ operatingSystem, image })).toEqual([]);
+    expect(warned({ operatingSystem }, { packages: [{ name: "amazon-ssm-agent" }] })).toEqual([]);
+  });
 });
 
 test("the example of a database has an image with the agent", () => {
