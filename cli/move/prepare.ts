@@ -6,11 +6,11 @@ import { ClusterMachine } from "../cluster/cluster-machine";
 import { moveIn } from "../cluster/stage-records";
 import { Failure } from "../failure";
 import { FRAMEWORK_NAMES } from "../rolling/stops";
+import { parameterNames, secretsOf } from "../secrets/generated";
 import { manifestsOf } from "../stacks/manifests";
 import { literal, Stack } from "../stacks/stacks";
 import { shortList } from "../terminal/formats";
 import { App } from "../voters/app";
-import { checkSecrets } from "../voters/secrets";
 import { waitUntilAllVote } from "../voters/voter-loop";
 import { clientsOf } from "../voters/zookeeper-clients";
 import { checkCanJoin } from "../voters/zookeeper-versions";
@@ -72,7 +72,7 @@ export async function prepareMove(wanted: WantedMove, record: MoveRecord): Promi
   if (record.progress.zooKeeper !== undefined && record.progress.phase === "voters") {
     checkCanJoin(move.path, move.zooKeeper?.version);
   }
-  const secrets = await secretsOf(wanted, record);
+  const secrets = await neededSecretCopy(wanted, record);
   const unmovedServices = unmovedServicesIn(move, hosts, manifests);
   const unknownVersions = checkVersions(move, hosts, manifests);
   // A daemon that has stopped reports no version.
@@ -105,13 +105,14 @@ function checkSameVoters(move: MoveManifest, { progress }: MoveRecord, manifests
   }
 }
 
-async function secretsOf({ goal, move, hosts }: WantedMove, { progress }: MoveRecord): Promise<SecretCopy> {
+async function neededSecretCopy({ goal, move, hosts }: WantedMove, { progress }: MoveRecord): Promise<SecretCopy> {
   const stacksWithNewMachines = goal.filter((stack) => manifestsOf(stack).some(({ path }) => progress.held.includes(path)));
   const needed = stacksWithNewMachines
     .flatMap(manifestsOf)
     .flatMap(({ secrets }) => secrets.filter(({ kind }) => kind === "parameter"));
-  const names = needed.map(({ name }) => name).filter((name) => literal(name) && !name.includes("<"));
-  await checkSecrets(stacksWithNewMachines);
+  // The deployment creates these.
+  const generated = new Set(stacksWithNewMachines.flatMap(({ json }) => parameterNames(secretsOf(json))));
+  const names = needed.map(({ name }) => name).filter((name) => literal(name) && !name.includes("<") && !generated.has(name));
   return secretCopyOf(move, hosts, stacksWithNewMachines[0], [...new Set(names)]);
 }
 

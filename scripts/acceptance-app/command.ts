@@ -44,7 +44,6 @@ export function acceptanceCommand(): Command {
     .argument("<account>", 'the ID of your AWS account, or "local" for the emulated one', account)
     .option("--region <name>", `the region (default: ${DEFAULT_REGION}; required with --clean-up)`, region)
     .option("--role <arn>", "deploy and operate as this role, which has only the manual's policies", role)
-    .option("--allow-expired-keys", "install from a temporary mirror, because a vendor's signing key has expired")
     .addOption(
       new Option("--only <checks...>", "run only these checks (separated by spaces), and those that they need").choices(names),
     )
@@ -58,8 +57,8 @@ export function acceptanceCommand(): Command {
 
 export function optionsOf(account: string, { cleanUp, region, ...flags }: Flags): Options {
   const isLocal = account === "local";
-  if (isLocal && (flags.role !== undefined || flags.allowExpiredKeys)) {
-    throw new Failure('--role and --allow-expired-keys need a real account, got "local"', "omit them");
+  if (isLocal && flags.role !== undefined) {
+    throw new Failure('--role needs a real account, got "local"', "omit it");
   }
   if (!isLocal && (flags.packages !== undefined || flags.debian)) {
     throw new Failure(`--packages and --debian need the account "local", got ${account}`, "omit them");

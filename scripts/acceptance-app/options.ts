@@ -11,7 +11,6 @@ export interface Options {
   readonly isLocal: boolean;
   readonly region: string;
   readonly role?: string;
-  readonly allowExpiredKeys?: boolean;
   readonly only?: readonly string[];
   /** In minutes. */
   readonly timeLimit: number;

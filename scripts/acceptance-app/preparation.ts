@@ -41,7 +41,7 @@ export async function prepare(context: Context): Promise<string> {
   }
   const zones = isLocal ? ["a", "b", "c"].map((letter) => region + letter) : await chooseZones(context);
   await project.create({ run, account, region, zones, roleArn: options.role, usesDebian: options.debian === true });
-  // The cost, the secrets, and the quotas must cover the pools that join later.
+  // The cost and the quotas must cover the pools that join later.
   project.edit({ hasSpotPool: true, wakeTime: 0, hasFeatures: !isLocal, hasEarlyPool: !isLocal, hasLaterPool: !isLocal });
   if (isLocal) {
     return "This boots up to fourteen machines in a privileged container, so their software can become root on this computer.";
@@ -115,7 +115,6 @@ export async function headingOf({ options, shell, project }: Context): Promise<s
   const flags = [
     `--time-limit ${options.timeLimit}`,
     options.role && "--role ARN",
-    options.allowExpiredKeys && "--allow-expired-keys",
     options.only && `--only ${options.only.join(" ")}`,
   ];
   return [

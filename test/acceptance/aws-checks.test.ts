@@ -7,7 +7,6 @@ import { Unanswered } from "../../scripts/acceptance-app/checks/check";
 import { schedule, spotNotice, targetTracking } from "../../scripts/acceptance-app/checks/pools";
 import { failedLaunch, hooks, refreshOrder } from "../../scripts/acceptance-app/checks/renewal";
 import { role } from "../../scripts/acceptance-app/checks/role";
-import { secrets } from "../../scripts/acceptance-app/checks/setup";
 import { ACCOUNT, fakeContext, OWN_TAGS, RUN } from "./fake-context";
 
 const at = (minute: number) => new Date(minute * 60_000).toISOString();
@@ -180,18 +179,4 @@ test("role accepts only the manual's two policies", async () => {
   await expect(run([], "deploy")).rejects.toThrow("lacks the current docs/acceptance-policy.json");
   await expect(run(["acceptance", "deploy"], "pipeline/review")).rejects.toThrow("besides the manual's");
   await expect(role.run(fakeContext({}))).rejects.toBeInstanceOf(Unanswered);
-});
-
-test("--allow-expired-keys follows the README's steps, with a bucket that the clean-up finds", async () => {
-  const steps: unknown[] = [];
-  const project = { run: async (...words: string[]) => steps.push(words.join(" ")), edit: (edits: object) => steps.push(edits) };
-  const aws = { "s3api create-bucket": ({ Bucket }: { Bucket: string }) => steps.push(Bucket), "s3api put-bucket-tagging": {} };
-  await secrets.run(fakeContext({ aws, project, options: { allowExpiredKeys: true } }));
-  expect(steps).toEqual([
-    "mesos-constructs create-secrets",
-    `mesos-files-${RUN}-mirror`,
-    `mesos-constructs mirror s3://mesos-files-${RUN}-mirror/mesos --allow-expired-keys`,
-    { hasMirror: true },
-    "cdktn synth",
-  ]);
 });

@@ -23,7 +23,7 @@ test.each([
   [`${ACCOUNT} --clean-up ${RUN}`, "--clean-up needs --region"],
   [`${ACCOUNT} --role arn:aws:iam::210987654321:role/other`, "--role must be in the account"],
   [`${ACCOUNT} --debian`, 'need the account "local"'],
-  ["local --allow-expired-keys", "need a real account"],
+  [`local --role arn:aws:iam::${ACCOUNT}:role/test`, "needs a real account"],
   ["local --time-limit 0", "from 1 to 999"],
   ["local --only rebot", "Allowed choices"],
 ])("refuses %s", (args, message) => {

@@ -1,5 +1,5 @@
 import { Testing } from "cdktf";
-import { isOfRecord, recordDescription } from "../../lib/contracts/stack/record-name";
+import { DELETION_PROTECTION_NAME, isOfRecord, recordDescription } from "../../lib/contracts/stack/record-name";
 import { alarmPrefix } from "../../scripts/acceptance-app/checks/alarms";
 import { iamMarkOf } from "../../scripts/acceptance-app/clean-up/other-kinds";
 import * as names from "../../scripts/acceptance-app/platform/settings";
@@ -25,6 +25,10 @@ test("can deploy only into its account, and tags everything", () => {
   expect(provider.aws).toMatchObject([
     { allowed_account_ids: [ACCOUNT], default_tags: [{ tags: { "mesos-acceptance-run": RUN } }] },
   ]);
+});
+
+test("has no deletion protection, because the last check destroys it", () => {
+  expect(first.resource.terraform_data).not.toHaveProperty(DELETION_PROTECTION_NAME);
 });
 
 test("has only types of resources that the clean-up removes", () => {

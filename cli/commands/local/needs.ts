@@ -41,7 +41,7 @@ export interface Needs extends Software {
   readonly softwareHosts: readonly string[];
   readonly standIns: StandIns;
   readonly secrets: {
-    /** The parameters that Terraform or `create-secrets` creates. */
+    /** The parameters that the deployment creates. */
     readonly created: readonly unknown[];
     /** The secrets that Terraform reads. */
     readonly lookedUp: readonly unknown[];

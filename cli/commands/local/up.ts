@@ -4,8 +4,6 @@ import { stripVTControlCharacters } from "node:util";
 import { satisfies } from "semver";
 import { Failure } from "../../failure";
 import { BARE_COMMAND, LOCAL } from "../../launcher";
-import { secretsOf } from "../../secrets/generated";
-import { readStacks } from "../../stacks/stacks";
 import { tryProcess } from "../../subprocess/subprocess";
 import { confirm } from "../../terminal/confirm";
 import { print } from "../../terminal/output";
@@ -126,9 +124,6 @@ async function start(workspace: Workspace, engine: Engine, { needs }: Synthesis,
 
 async function deploy(workspace: Workspace, cli: string): Promise<void> {
   const emulator = new Emulator(workspace);
-  if (readStacks({ output: workspace.output }, []).some(({ json }) => secretsOf(json).size > 0)) {
-    await step(workspace, ["mesos-constructs", "create-secrets"]);
-  }
   try {
     print(`The log of the deployment: ${workspace.path("deploy.log")}`);
     // Terraform mostly waits for AWS.

@@ -14,7 +14,6 @@ import { print } from "../../terminal/output";
 import { App, hasMachines, stackNameOf } from "../../voters/app";
 import { ReleaseCheck } from "../../voters/release-check";
 import { giveUpChange, RECONFIGURE_REQUEST } from "../../voters/request";
-import { checkSecrets } from "../../voters/secrets";
 import { VoterLoop } from "../../voters/voter-loop";
 import { changeOf, VoterChange } from "./changes";
 import { affectedStacks } from "./checks";
@@ -49,7 +48,6 @@ export async function resizeVoters(
     if (changes.length === 0) {
       return await endStoppedOperation(app, states, options);
     }
-    await checkSecrets(chosen.filter((stack) => changes.some((change) => change.stack === stackNameOf(stack))));
     await carryOut(app, goal, changes, options);
   } catch (error) {
     // The other commands must see the deployed voters, so that `replace` can repair one. `UnhealthyVoters` has left them synthesized.

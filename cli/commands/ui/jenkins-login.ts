@@ -3,7 +3,7 @@ import { Cluster } from "../../cluster/cluster";
 import { secretsOf } from "../../secrets/generated";
 import { readStacks, StackOptions } from "../../stacks/stacks";
 
-/** Returns the lines that say how to read the administrator's password, if `create-secrets` has generated it. */
+/** Returns the lines that say how to read the administrator's password, if the deployment has generated it. */
 export function jenkinsLoginAdvice(cluster: Cluster, options: StackOptions): string[] {
   const jenkins = cluster.machines.find(({ manifest }) => manifest.started.includes("jenkins"));
   if (jenkins?.location === undefined) {

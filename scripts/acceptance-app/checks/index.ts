@@ -9,12 +9,11 @@ import { emptyPlan, job, logs, reboot, replacement, rollback, rollingUpdate, sta
 import { morePools, poolRemoval, schedule, spotNotice, targetTracking } from "./pools";
 import { failedLaunch, hooks, protectedMachines, refreshOrder, renewal } from "./renewal";
 import { role } from "./role";
-import { deployment, destruction, prerequisites, secrets } from "./setup";
+import { deployment, destruction, prerequisites } from "./setup";
 
 /** The scenario, in its order. */
 export const CHECKS: readonly Check[] = [
   role,
-  secrets,
   prerequisites,
   deployment,
   status,

@@ -11,38 +11,20 @@ import { role } from "./role";
 
 const VENDOR_KINDS: ReadonlyArray<Finding["kind"]> = ["key", "index", "package", "download"];
 
-export const secrets: Check = {
-  name: "create-secrets",
-  needs: role,
-  async run(context) {
-    const { options, project } = context;
-    if (options.isLocal) {
-      const packages = options.packages === undefined ? [] : ["--packages", options.packages];
-      await project.runWithoutCluster("mesos-constructs", "local", "up", "--no-deploy", "--yes", ...packages);
-    }
-    await project.run("mesos-constructs", "create-secrets");
-    if (options.allowExpiredKeys) {
-      await mirrorSoftware(context);
-    }
-    return `created the secrets of a hardened cluster${options.allowExpiredKeys ? ", and a mirror of the software" : ""}`;
-  },
-};
-
-/** The README's steps for an expired key. The manual's policy covers buckets with this prefix. */
-async function mirrorSoftware({ account, project }: Context): Promise<void> {
-  const Bucket = `mesos-files-${account.run}-mirror`;
-  const location = account.region === "us-east-1" ? {} : { CreateBucketConfiguration: { LocationConstraint: account.region } };
-  await account.call("s3api create-bucket", { Bucket, ...location });
-  await account.call("s3api put-bucket-tagging", { Bucket, Tagging: { TagSet: account.tags } });
-  await project.run("mesos-constructs", "mirror", `s3://${Bucket}/mesos`, "--allow-expired-keys");
-  project.edit({ hasMirror: true });
-  await project.run("cdktn", "synth");
+/** Starts the emulated AWS of a local run, unless it is running. */
+async function startIfLocal({ options, project }: Context): Promise<void> {
+  if (options.isLocal) {
+    const packages = options.packages === undefined ? [] : ["--packages", options.packages];
+    await project.runWithoutCluster("mesos-constructs", "local", "up", "--no-deploy", "--yes", ...packages);
+  }
 }
 
 export const prerequisites: Check = {
   name: "check",
-  needs: secrets,
-  async run({ options, project }) {
+  needs: role,
+  async run(context) {
+    const { options, project } = context;
+    await startIfLocal(context);
     const { status, stdout, output } = await project.attempt("mesos-constructs", "check", "--json");
     ensure(stdout.startsWith("{"), `check exited with ${status}, and printed no findings`, output);
     const { findings }: { findings: Finding[] } = JSON.parse(stdout);
@@ -51,19 +33,19 @@ export const prerequisites: Check = {
       throw new Unanswered(`${failed.length} of the vendors' files are unavailable, and the machines use --packages instead`);
     }
     const lines = failed.map(({ name, detail, fix }) => `${name}: ${detail}; ${fix}`).join("\n");
-    const advice = /expired/.test(lines) && !options.isLocal ? "; for an expired key, add --allow-expired-keys" : "";
-    ensure(status === 0, `${failed.length} of ${findings.length} rows have failed${advice}`, lines);
+    ensure(status === 0, `${failed.length} of ${findings.length} rows have failed`, lines);
     return `${findings.filter(({ result }) => result === "ok").length} of ${findings.length} rows are ok, and none has failed`;
   },
 };
 
 export const deployment: Check = {
   name: "deploy",
-  needs: secrets,
+  needs: role,
   blockedBy: prerequisites,
   cluster: "creates",
   async run(context) {
-    // Until now, the program had all pools, for the sake of the cost, the secrets, and the quotas.
+    await startIfLocal(context);
+    // Until now, the program had all pools, for the sake of the cost and the quotas.
     await context.project.deploy({
       hasSpotPool: false,
       wakeTime: undefined,
@@ -91,7 +73,7 @@ export const destruction: Check = {
     const unexpected = left.filter(({ kind, id, error }) => {
       // A restore keeps the old volumes, which are no longer attached.
       const isOldVolume = kind.name === "volume" && !volumes.some(({ VolumeId }) => VolumeId === id);
-      const isOfScript = /-(mirror|probe)$/.test(id) || ["experiment template", "repository"].includes(kind.name);
+      const isOfScript = id.endsWith("-probe") || ["experiment template", "repository"].includes(kind.name);
       return error !== undefined || !(isOldVolume || isOfScript || ["snapshot", "secret", "log group"].includes(kind.name));
     });
     const lines = unexpected.map(({ kind, id, error = "" }) => `${kind.name} ${id} ${error}`);

@@ -83,7 +83,7 @@ async function parametersBelow(
   return found.filter((each) => each.Name.startsWith(`${path}/`) && isOwn(each)).map(({ Name }) => Name);
 }
 
-/** `create-secrets` sets no tags, so the run's ID in the path identifies its parameters. */
+/** Generated secrets have no tags, so the run's ID in the path identifies them. */
 const secret: Kind = {
   name: "secret",
   find: (account) => parametersBelow(account, parametersOf(account.run)),

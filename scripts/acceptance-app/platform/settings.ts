@@ -45,7 +45,6 @@ export interface Place {
 
 /** What the checks change between deployments, as a user would edit the program. */
 export interface Edits {
-  readonly hasMirror?: boolean;
   readonly hasHourlyBackups?: boolean;
   readonly release?: string;
   readonly jobVersion?: string;

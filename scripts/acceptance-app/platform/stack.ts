@@ -47,9 +47,6 @@ export class Platform extends TerraformStack {
     if (settings.usesDebian) {
       new mesos.MachineDefaults(this, "Defaults", { operatingSystem: mesos.OperatingSystem.DEBIAN_12 });
     }
-    if (settings.hasMirror) {
-      new mesos.SoftwareMirror(this, "Mirror");
-    }
 
     this.cluster = this.createCluster();
     this.addApplication();

@@ -10,6 +10,7 @@ import {
   ZooKeeperEnsemble,
 } from "../../../lib";
 import { EARLY_CHECK_PROGRAM } from "../../../lib/contracts/stack/early-check";
+import { SECRETS_PROGRAM } from "../../../lib/contracts/stack/secrets-step";
 import { FakeCluster } from "../../fakes/operations/fake-cluster";
 import { change } from "../../fakes/operations/fake-terraform";
 import { FakeVolumes } from "../../fakes/operations/fake-volumes";
@@ -98,8 +99,10 @@ describe("three voters", () => {
     ]);
     await expectHealthy();
     const stackFolder = join(cluster.project.folder, "cdktf.out/stacks/mesos");
-    // Synthesis copies the early check only after a build.
-    expect(readdirSync(stackFolder).filter((name) => name !== EARLY_CHECK_PROGRAM)).toEqual(["cdk.tf.json"]);
+    // Synthesis copies these programs only after a build.
+    expect(readdirSync(stackFolder).filter((name) => ![EARLY_CHECK_PROGRAM, SECRETS_PROGRAM].includes(name))).toEqual([
+      "cdk.tf.json",
+    ]);
     expect([...volumes.snapshots.values()].map(({ tags }) => tags)).toEqual(
       Array(2).fill({ Name: expect.stringMatching(/^node-1\.\S+ \S+, copied /) }),
     );

@@ -2,15 +2,13 @@ import { mkdirSync, rmSync, writeFileSync } from "fs";
 import { join } from "path";
 import { Change } from "../../../cli/cluster/plan";
 import { Terraform } from "../../../cli/cluster/terraform";
-import { ParameterStore } from "../../../cli/secrets/parameter-store";
 import { readStacks, Stack } from "../../../cli/stacks/stacks";
 import { App, hasMachines, stackNameOf } from "../../../cli/voters/app";
 import { deploy } from "../../../cli/voters/deployment";
-import { checkSecrets } from "../../../cli/voters/secrets";
 import { Gate } from "../../../cli/voters/voter-loop";
 import { Disruption } from "../../../cli/voters/votes";
 import { STAGES_CONTEXT } from "../../../lib/contracts/voters/stages";
-import { COMMAND, computer, failWith, lockedOperation, machines, sketch, store } from "../../fakes/sketch";
+import { computer, failWith, lockedOperation, machines, sketch, store } from "../../fakes/sketch";
 import { temporaryFolder } from "../../support/tools";
 import { libraryGlobals } from "../library-globals";
 import { hostsOf, mastersAt } from "./stages";
@@ -99,17 +97,6 @@ test.each([
   ["other", false],
 ])("a state with only %s has machines of the stack: %s", (address, expected) => {
   expect(hasMachines(stack, new Map([[address, {}]]))).toBe(expected);
-});
-
-test("all generated secrets must exist", async () => {
-  const missing = jest.spyOn(ParameterStore.prototype, "missing").mockResolvedValueOnce([]).mockResolvedValue(["/b"]);
-  const closed = { ...stack, json: { locals: { secrets: { mesosConstructsSecrets: { "/a": {}, "/b": {} } } } } };
-
-  await checkSecrets([stack, closed]);
-  expect(missing.mock.calls).toEqual([[["/a", "/b"]]]);
-  await expect(checkSecrets([closed])).rejects.toThrow(
-    `the parameters /b do not exist; run cdktn synth and ${COMMAND} create-secrets first`,
-  );
 });
 
 describe("a deployment", () => {

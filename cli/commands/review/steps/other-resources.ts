@@ -1,5 +1,6 @@
 import { EARLY_CHECK_ADDRESS } from "../../../../lib/contracts/stack/early-check";
-import { isOfRecord } from "../../../../lib/contracts/stack/record-name";
+import { DELETION_PROTECTION_NAME, isOfRecord } from "../../../../lib/contracts/stack/record-name";
+import { isSecretsStep } from "../../../../lib/contracts/stack/secrets-step";
 import { isPlainObject } from "../../../../lib/core/plain-object";
 import { StackJson } from "../../../stacks/stacks";
 import { hasHarmlessLifecycle, unjudgedPaths } from "../judgements/judgements";
@@ -37,11 +38,17 @@ const QUIET_STEPS: ReadonlyArray<readonly [id: string, key: string]> = [
   ["detach", "POLICY_ARN"],
 ];
 
+/** A reviewer must see that the next plan can delete the cluster. */
+function endsProtection({ address, action }: Resource): boolean {
+  return address === `terraform_data.${DELETION_PROTECTION_NAME}` && action === "delete";
+}
+
 function isQuietStep(resource: Resource): boolean {
   const keys = () => [...keysOf(resource.triggers), ...resource.before.get("input").keys, ...resource.after.get("input").keys];
   return (
     resource.address === EARLY_CHECK_ADDRESS ||
-    isOfRecord(resource.address) ||
+    isSecretsStep(resource.address) ||
+    (isOfRecord(resource.address) && !endsProtection(resource)) ||
     ["agentremoval_destroy", "voterplace"].some((id) => resource.isStepNamed(id)) ||
     QUIET_STEPS.some(([id, key]) => resource.isStepNamed(id) && keys().includes(key))
   );

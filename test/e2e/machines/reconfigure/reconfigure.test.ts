@@ -107,11 +107,9 @@ describeMachines("mesos-constructs reconfigure", () => {
     project.remove();
   });
 
-  test("a deployment refuses a renamed voter, and the command needs its certificate", async () => {
+  test("a deployment refuses a renamed voter", async () => {
     want([1, 4, 3], [1, 4, 3]);
     expect(await refusal()).toContain("mesos-constructs reconfigure");
-    expect((await attempt("mesos-constructs", "reconfigure")).stderr).toContain("create-secrets first");
-    await command("create-secrets");
   });
 
   test("continues after it was killed, asks about a foreign client, and restarts the agent once", async () => {

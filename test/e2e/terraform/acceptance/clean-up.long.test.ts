@@ -90,11 +90,11 @@ describeWithAws("scripts/acceptance in an account with a stranger's resources", 
     expect(kinds).toEqual(expect.arrayContaining(["describe_snapshots", "describe_parameters", "describe_vpcs"]));
   });
 
-  test("removes only its own remains after a kill during create-secrets", async () => {
+  test("removes only its own remains after a kill while the deployment creates the secrets", async () => {
     const before = resources();
     const run = start();
-    await run.untilLogged(/\] mesos-constructs create-secrets/);
-    await eventually(300, async () => expect(output("aws", "ssm", "describe-parameters")).toContain(run.id));
+    await run.untilLogged(/mesos_constructs_secrets_\w+.*Creating/);
+    await eventually(300, async () => expect(output("aws", "ssm", "describe-parameters")).toContain(`/mesos/${run.id}/`));
     await kill(run);
     await cleanUp(run);
     expectResources(before);
@@ -117,7 +117,7 @@ describeWithAws("scripts/acceptance in an account with a stranger's resources", 
     await eventually(300, async () => expect(run.stderr).toContain("Cleaning up"));
     run.process.kill("SIGINT");
     await run.expectStatus(1);
-    expect(run.checks("passed")).toEqual(["role", "create-secrets"]);
+    expect(run.checks("passed")).toEqual(["role"]);
     expect(run.checks("failed")).toEqual([]);
     expect(run.stdout).toContain("started with --time-limit 240 --role ARN --only destroy");
     expect(run.stdout).toMatch(/^\| destroy .* not run .* the run was interrupted/m);
@@ -130,7 +130,7 @@ describeWithAws("scripts/acceptance in an account with a stranger's resources", 
   test("cleans up and reports at its time limit, and refuses a second clean-up until then", async () => {
     const before = resources();
     const run = start("--time-limit", "1");
-    await run.untilLogged(/\] mesos-constructs create-secrets/);
+    await run.untilLogged(/\] cdktn deploy/);
     await expect(cleanUp(run)).rejects.toThrow(`${run.id} is still running`);
     await run.expectStatus(1);
     expect(run.stdout).toMatch(/\*\*failed\*\* .* the time limit of 1 minute has passed[^]*Nothing of this run is left/);
