@@ -13,12 +13,13 @@ import { MachineDefaults, NodeGroup } from "../nodes";
 import { DockerEngine } from "../packages";
 import { MesosTeam } from "../teams";
 import { TraefikDiscovery } from "../traefik";
+import { markAsGuestOfNetwork } from "../traefik/network/default-clients";
 import { ZooKeeperEnsemble } from "../zookeeper";
 import { guardAgentBackups, guardHostnames, guardJenkins } from "./changed-defaults";
 import { ClusterApplicationOptions } from "./cluster-application";
 import { checkClusterProps } from "./cluster-checks";
 import { ClusterTeamOptions, IMesosCluster, MesosClusterAttributes } from "./cluster-interface";
-import { ClusterJenkinsOptions, jenkinsProps } from "./cluster-jenkins";
+import { ClusterJenkinsOptions } from "./cluster-jenkins";
 import { ClusterJobOptions } from "./cluster-job";
 import { ClusterSize, PRODUCTION, TRIAL } from "./cluster-sizes";
 import { ClusterInStack, createApplication, createJob } from "./cluster-workloads";
@@ -182,7 +183,12 @@ export class MesosCluster extends Construct implements IMesosCluster {
    */
   public addJenkins(id: string, options: ClusterJenkinsOptions = {}): JenkinsMesos {
     const machine = options.nodes === undefined ? { hostnamePrefix: this.hostnamePrefix(nameIn(this, id)) } : {};
-    const jenkins = new JenkinsMesos(this, id, { ...machine, ...jenkinsProps(this.masters, nameIn(this, id), options) });
+    const jenkins = new JenkinsMesos(this, id, {
+      ...machine,
+      frameworkName: nameIn(this, id),
+      ...options,
+      masters: this.masters,
+    });
     guardHostnames(jenkins, options, (name) => this.hostnamePrefix(name));
     guardJenkins(jenkins, options);
     return markPartOfMesosCluster(jenkins);
@@ -261,6 +267,10 @@ export class MesosCluster extends Construct implements IMesosCluster {
       Warnings.of(this).acknowledge("traefik-in-one-zone");
     }
 
+    if (givenNetwork !== undefined) {
+      markAsGuestOfNetwork(this);
+    }
+
     const machines = {
       size: this.size.traefikMachines,
       instanceType: this.size.traefikInstanceType,
@@ -270,10 +280,7 @@ export class MesosCluster extends Construct implements IMesosCluster {
       ...(traefik.nodes === undefined && machines),
       domain: `${name}.apps.internal`,
       loadBalancer: this.size.hasLoadBalancer,
-      // A company's network can have machines that must not reach the applications.
-      clientCidrs: givenNetwork === undefined ? [this.network.cidrBlock] : undefined,
       ...traefik,
-      binary: { version: "2.11", ...traefik.binary },
       marathon: this.marathon,
     });
   }

@@ -78,6 +78,21 @@ export interface JenkinsHttps {
 /** Options of a Jenkins, without its cluster and its required properties. */
 export interface JenkinsMesosOptions extends MachineOptions, DaemonProcessProps {
   /**
+   * The administrator. Jenkins requires authentication for everything. Accounts and permissions that you create in Jenkins persist.
+   * Required unless the masters are hardened.
+   *
+   * @default - `admin`, with a generated password. Jenkins' output `read_password` is the command that prints it
+   */
+  readonly administrator?: JenkinsAdministrator;
+
+  /**
+   * Kinds of build agents, at least one.
+   *
+   * @default - one kind with half a CPU and 1 GiB, for jobs with the label `mesos` or without a label
+   */
+  readonly agentTemplates?: JenkinsAgentTemplate[];
+
+  /**
    * Exactly one machine to run on. Other components can share it. Set options such as `instanceType` on these nodes, not here.
    *
    * @default - a dedicated machine
@@ -278,10 +293,9 @@ export interface JenkinsMesosOptions extends MachineOptions, DaemonProcessProps 
    * contain `curl`. Requires Jenkins 2.440.1 or later, and plugin 2.0.
    *
    * Adding or removing it replaces the target group of `https`, whose address does not answer until the machine is updated.
-   * `slaveAgentPort` uses Jenkins' own key instead. For a Jenkins or a plugin that is too old for TLS, create a `JenkinsMesos`
-   * instead of calling `addJenkins()`.
+   * `slaveAgentPort` uses Jenkins' own key instead. For a Jenkins or a plugin that is too old for TLS, use `JenkinsTls.none()`.
    *
-   * @default - plain HTTP on the machine, with a warning in a hardened cluster. With `addJenkins()`, `JenkinsTls.fromCluster()`
+   * @default - `JenkinsTls.fromCluster()` if the masters are hardened or have `tls`, and otherwise plain HTTP
    */
   readonly tls?: JenkinsTls;
 
@@ -353,10 +367,4 @@ export interface JenkinsMesosOptions extends MachineOptions, DaemonProcessProps 
 export interface JenkinsMesosProps extends JenkinsMesosOptions {
   /** Masters of the cluster that runs the agents. */
   readonly masters: IMesosMasters;
-
-  /** The administrator. Jenkins requires authentication for everything. Accounts and permissions that you create in Jenkins persist. */
-  readonly administrator: JenkinsAdministrator;
-
-  /** Kinds of agents, at least one. */
-  readonly agentTemplates: JenkinsAgentTemplate[];
 }

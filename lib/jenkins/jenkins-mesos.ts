@@ -47,11 +47,7 @@ export interface JenkinsMesosAttributes extends ConnectionsAttributes {
  *
  * @see https://plugins.jenkins.io/mesos/
  * @example
- * new JenkinsMesos(stack, "Jenkins", {
- *   masters,
- *   administrator: { password: Secret.fromParameter("/jenkins/password") },
- *   agentTemplates: [{ label: "mesos" }],
- * });
+ * new JenkinsMesos(stack, "Jenkins", { masters });
  */
 export class JenkinsMesos extends Construct implements IJenkinsMesos {
   /**
@@ -66,10 +62,10 @@ export class JenkinsMesos extends Construct implements IJenkinsMesos {
   }
 
   /**
-   * A password for `administrator` that `create-secrets` generates together with the other secrets of a hardened cluster. Agents cannot read it.
+   * A password for `administrator` that the deployment generates together with the other secrets of a hardened cluster. Agents cannot read it.
    * Jenkins' output `read_password` and the command `ui jenkins` show the command that prints it.
    *
-   * @param masters masters with `security`
+   * @param masters hardened masters
    * @param name name of this Jenkins, such as `jenkins`. The parameter is `frameworks/<name>/administrator` under the cluster's prefix
    */
   public static generatedPassword(masters: IMesosMasters, name: string): Secret {

@@ -8,6 +8,7 @@ import { checkValue, checkVersion } from "../settings/check-value";
 import { literal, text } from "../settings/value-types";
 import { httpsArguments, resolveServerTls, ServerTls } from "./access/server-tls";
 import { teamUrl } from "./access/team-url";
+import type { JenkinsAgentTemplate } from "./agents/agent-template";
 import { agentTimeout, resolveTemplates } from "./agents/agent-template-model";
 import { MesosCloud } from "./agents/mesos-cloud";
 import { ConfigurationAsCode, readConfigurationAsCode } from "./casc/configuration-as-code";
@@ -61,12 +62,15 @@ const USER = literal(
 /** The plugin rejects other roles. */
 const ROLE = literal(text(/^(\*|(?!\.\.?$)[\w.][\w.-]*)$/, "* or a role of letters, digits, and . _ -", "ci"));
 
+/** It leaves room for applications on a small agent. */
+const AGENT_TEMPLATE: JenkinsAgentTemplate = { label: "mesos", cpus: 0.5, mem: Size.gibibytes(1) };
+
 /** The load balancer keeps an idle connection for 60 seconds. If Jenkins closed it earlier, some requests would fail with status 502. */
 const KEEP_ALIVE_MILLISECONDS = 120_000;
 
 export function resolveJenkins(
   path: string,
-  props: Omit<JenkinsMesosProps, "masters">,
+  props: Omit<JenkinsMesosProps, "masters"> & { readonly administrator: JenkinsAdministrator },
   { jenkinsVersion, lockedPlugins, fqdn, masters, agentJavaVersion, mesosVersion, hasClusterTls = false }: JenkinsContext,
 ): JenkinsModel {
   const { administrator, agentUser = "jenkins", role = "*", heapSize = Size.gibibytes(1), jobs = [] } = props;
@@ -79,7 +83,7 @@ export function resolveJenkins(
 
   const { mesos: plugin, installed } = lockedPlugins ?? listedPlugins(path, jenkinsVersion, props.plugins);
   checkPluginSupport(path, props, plugin, mesosVersion);
-  const templates = resolveTemplates(path, plugin, agentJavaVersion, props.agentTemplates);
+  const templates = resolveTemplates(path, plugin, agentJavaVersion, props.agentTemplates ?? [AGENT_TEMPLATE]);
 
   const httpPort = checkUnprivilegedPort(path, "httpPort", props.httpPort ?? 8080, "Jenkins");
   const slaveAgentPort = checkUnprivilegedPort(path, "slaveAgentPort", props.slaveAgentPort ?? 50_000, "Jenkins");

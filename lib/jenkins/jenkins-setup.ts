@@ -5,6 +5,7 @@ import { closedFramework } from "../frameworks/closed-framework";
 import { libprocessTls, registerFramework } from "../frameworks/framework-connections";
 import { registrationOf, withRegistration } from "../frameworks/registration";
 import { clientConnection } from "../mesos/security/security-model";
+import { guardJenkinsTls } from "../migrations/jenkins-tls";
 import { checkSameVpc } from "../network/network-context";
 import { Connections } from "../network/security-groups/connections";
 import { Port } from "../network/security-groups/port";
@@ -14,7 +15,7 @@ import { INamedNodes } from "../nodes/nodes";
 import { ReadinessProbe } from "../nodes/updates/readiness-probe";
 import { JavaRuntime } from "../packages/java-runtime";
 import { NativeJavaLibrary } from "../packages/native-java-library";
-import { loginOutput } from "./access/administrator";
+import { defaultAdministrator, loginOutput } from "./access/administrator";
 import { javaForJenkins } from "./controller/java-for-jenkins";
 import { checkYamlSources } from "./controller/jenkins-java-options";
 import { JenkinsPackages } from "./controller/jenkins-packages";
@@ -59,7 +60,8 @@ export function resolveSettings(jenkins: Construct, nodes: INamedNodes, given: J
 
   const closed = closedFramework(jenkins, masters, nodes, given.frameworkName ?? "jenkins");
   const { authentication = closed?.authentication, agentUser = closed?.taskUser } = given;
-  const props = { ...given, authentication, agentUser };
+  const { administrator = defaultAdministrator(jenkins, masters) } = given;
+  const props = { ...given, administrator, authentication, agentUser };
 
   const java = javaForJenkins(path, "java", packages.version, operatingSystem, props.java);
   const model = resolveJenkins(path, props, {
@@ -72,6 +74,10 @@ export function resolveSettings(jenkins: Construct, nodes: INamedNodes, given: J
     agentJavaVersion: (props.agentJava ?? java).version,
   });
   checkYamlSources(path, model);
+  guardJenkinsTls(jenkins, {
+    hasDefaultTls: given.tls === undefined && model.tls !== undefined,
+    areMastersHardenedByDefault: masters._security.isByDefault === true,
+  });
 
   const library = model.cloud.plugin.isHttp
     ? undefined
@@ -132,6 +138,7 @@ export function installJenkins(
     role: isOnMasters ? withRegistration(role, registrationOf(model.cloud.role, authentication, masters._scheme)) : role,
     connections,
     volumes: [{ name: "jenkins", props: props.dataVolume ?? {}, defaultSize: Size.gibibytes(50) }],
+    deletionProtection: () => masters._deletionProtection === true,
     connectsTo: [masters._nodes, masters.zooKeeper._nodes],
   });
 

@@ -9,7 +9,6 @@ import { imageTagWarning } from "../settings/image-tags";
 import { javaOptsWarnings } from "../settings/overridden-options";
 import { refusedUser } from "../workloads/placement/placement-checks";
 import { closedPortWarnings } from "../workloads/tcp-servers";
-import { plainHttpWarning } from "./access/server-tls";
 import {
   dedicatedPoolErrors,
   ecrWarnings,
@@ -19,7 +18,7 @@ import {
   templateWarnings,
   unplacedTemplates,
 } from "./agents/template-placement";
-import { configurationWarnings } from "./casc/warnings";
+import { configurationFindings } from "./casc/warnings";
 import { managedOptions } from "./controller/jenkins-java-options";
 import type { JenkinsMesos } from "./jenkins-mesos";
 import { ResolvedJenkins } from "./jenkins-setup";
@@ -27,12 +26,7 @@ import { gitPortWarnings } from "./jobs/git-ports";
 import { isAtLeast } from "./plugins/jenkins-plugins";
 
 export function warnAboutSettings(jenkins: Construct, nodes: INodes, { model, props }: ResolvedJenkins): void {
-  const { masters, javaOpts } = props;
-  warnAll(jenkins, javaOptsWarnings(managedOptions(model, nodes._machines.outbound), javaOpts));
-
-  if (masters._security.closed !== undefined && model.tls === undefined) {
-    warn(jenkins, "jenkins-without-tls", plainHttpWarning(model.version, model.cloud.plugin));
-  }
+  warnAll(jenkins, javaOptsWarnings(managedOptions(model, nodes._machines.outbound), props.javaOpts));
 }
 
 /** Finds what would keep builds from running on the pools. Certain failures are errors. */
@@ -54,7 +48,7 @@ export function warnAboutBuilds(
 
   checkLater(jenkins, () => {
     const isBlocked = blockedPorts(jenkins);
-    return { warnings: configurationWarnings(model, _machines.builders[0].original, (port) => isBlocked(jenkins, port)) };
+    return configurationFindings(model, _machines.builders[0].original, (port) => isBlocked(jenkins, port));
   });
 
   checkLater(jenkins, () => unplacedTemplates(templates, pools, masters));

@@ -6,7 +6,8 @@ import { Proxy, Served } from "../marathon/applications/routes/proxies";
 import { PUBLIC_LABEL } from "../marathon/applications/routes/route-labels";
 import { publicLabel, RouteModel } from "../marathon/applications/routes/route-model";
 import { IMesosMasters } from "../mesos/cluster";
-import { isVersion2 } from "./daemon/traefik-binary";
+import { CHOOSE_TRAEFIK_1, isVersion2 } from "./daemon/traefik-binary";
+import { ignoredLabels, ignoredRestrictions } from "./labels/ignored-labels";
 import { definitionWarnings, unusableLabels } from "./labels/label-checks";
 import { Definitions, isEnabled } from "./labels/label-definitions";
 import { hiddenClient, referenceWarnings, usesOf } from "./labels/label-references";
@@ -14,9 +15,6 @@ import { checkPublicHost, isAlias, missingRecord } from "./network/public-hosts"
 import { isWithin } from "./network/traefik-domain";
 import { TraefikModel } from "./traefik-model";
 import { TraefikMarathonOptions } from "./traefik-props";
-
-const LABEL_OF_2 = /^traefik\.((http|tcp|udp)\.(routers|services|middlewares)|marathon)\./i;
-const LABEL_OF_BOTH = /^traefik\.(enable|tags)$/;
 
 /** Describes Traefik to the applications of its Marathon. */
 export function traefikProxy(
@@ -34,6 +32,10 @@ export function traefikProxy(
     defaultHost: (id, internetFacing) => (internetFacing ? publicHost(model, id) : privateHost(model, id)),
     checkPublicHost: (host, subject) => model.publicHttps && checkPublicHost(model.publicHttps, host, subject),
     serve: (application) => serve(model, masters, application),
+    checkRestrictions: (application) =>
+      httpRoutesOf(model, application).length === 0 || isHiddenByTags(model.marathon, application.labels)
+        ? []
+        : ignoredRestrictions(model, definitions, application),
     checkNames: (application) =>
       hasUsableLabels(application)
         ? [
@@ -207,26 +209,6 @@ function publicHost({ publicHttps }: TraefikModel, id: string): string | undefin
   return publicHttps && `${publicLabel(id)}.${publicHttps.domainName}`;
 }
 
-/** Traefik serves such an application without the settings in these labels, for example without its authentication. */
-function ignoredLabels({ version }: TraefikModel, { labels, subject, routes = [] }: Workload): WarningDetails[] {
-  const isOfOther = (name: string) =>
-    isVersion2(version)
-      ? name.startsWith("traefik.") && !LABEL_OF_2.test(name) && !LABEL_OF_BOTH.test(name)
-      : LABEL_OF_2.test(name);
-  const ignored = Object.keys(labels).filter(isOfOther);
-  const what = `Traefik ${version} ignores labels of ${subject} that are for Traefik ${isVersion2(version) ? 1 : 2}`;
-  const fix = `replace them with routes, or with the labels of Traefik ${isVersion2(version) ? 2 : 1}`;
-  const unprotected: WarningDetails = {
-    id: "ignored-middlewares",
-    what: `Traefik ${version} ignores the middlewares in routes of ${subject}`,
-    fix: 'set binary of Traefik to { version: "2.11" }',
-  };
-  return [
-    ...(ignored.length === 0 ? [] : [{ id: "ignored-traefik-labels", what, got: ignored.join(", "), fix } as const]),
-    ...(!isVersion2(version) && routes.some(({ middlewares }) => middlewares.length > 0) ? [unprotected] : []),
-  ];
-}
-
 /** The allow lists of Traefik 1. Those of Traefik 2 are middlewares, whose references are checked. */
 function allowListWarnings({ version, hasLoadBalancer }: TraefikModel, { labels, subject }: Workload): WarningDetails[] {
   const label = Object.keys(labels).find((name) => /^traefik\.(.+\.)?frontend\.whiteList\.?sourceRange$/i.test(name));
@@ -285,9 +267,21 @@ function lacksTags({ constraints = [], filterMarathonConstraints }: TraefikMarat
   return needsTags && labels["traefik.tags"] === undefined;
 }
 
+/** Whether Traefik's constraints certainly hide an application, for example because a second Traefik serves it. */
+function isHiddenByTags(
+  { constraints = [], filterMarathonConstraints }: TraefikMarathonOptions,
+  labels: Workload["labels"],
+): boolean {
+  const { "traefik.tags": text = "" } = labels;
+  const tags = text.split(",").map((tag) => tag.trim());
+  const rejects = (constraint: string) => tags.includes(constraint.slice("tag==".length)) === constraint.startsWith("tag!=");
+  const isKnown = filterMarathonConstraints !== true && !isUnresolved(text);
+  return isKnown && constraints.some((each) => !each.includes("*") && !isUnresolved(each) && rejects(each));
+}
+
 /** Older versions still reach applications at the ports of their agents, so this is no error. */
 export function versionWarning({ version }: TraefikModel, marathonVersion = "0.0.0"): string | undefined {
   return lt(version, "1.7.0") && !lt(marathonVersion, "1.5.0")
-    ? `Traefik ${version} does not understand the networks and port mappings of Marathon ${marathonVersion}; remove \`binary\` to use Traefik 1.7`
+    ? `Traefik ${version} does not understand the networks and port mappings of Marathon ${marathonVersion}; remove \`binary\` to use Traefik 2.11, or set ${CHOOSE_TRAEFIK_1}`
     : undefined;
 }

@@ -16,6 +16,7 @@ import { ConnectCommands } from "../nodes/component-outputs";
 import { INodes } from "../nodes/nodes";
 import { ReadinessProbe } from "../nodes/updates/readiness-probe";
 import { checkProperties } from "../properties/check-properties";
+import { defaultClients } from "./network/default-clients";
 import { dnsmasqRole } from "./network/dnsmasq-role";
 import { protectMachines, targetAddresses } from "./network/private-names";
 import { checkDomain } from "./network/traefik-domain";
@@ -76,7 +77,8 @@ export interface TraefikDiscoveryAttributes extends ConnectionsAttributes {
  *
  * Traefik ignores pods, and the labels of ports. Names in labels are global, so two applications must not define one name
  * differently. Traefik 2.11 drops a whole application if it cannot read one label. Synthesis checks labels, except for those of
- * other apps, values that are known after apply, and the options of plugins.
+ * other apps, values that are known after apply, and the options of plugins. It fails if this version of Traefik would ignore a
+ * label or a middleware that restricts access.
  *
  * Traefik reads the tasks through the service `task-filter`, on port 18088 of loopback. If a task refuses a connection, Traefik
  * tries the next one, up to ten times. A sticky client gets 502 for a moment instead. The filter cannot test tasks without a host
@@ -84,7 +86,7 @@ export interface TraefikDiscoveryAttributes extends ConnectionsAttributes {
  *
  * @see https://doc.traefik.io/traefik/v2.11/providers/marathon/
  * @example
- * new TraefikDiscovery(stack, "Traefik", { marathon, binary: { version: "2.11" } });
+ * new TraefikDiscovery(stack, "Traefik", { marathon });
  */
 export class TraefikDiscovery extends Construct implements ITraefikDiscovery {
   /**
@@ -144,8 +146,9 @@ export class TraefikDiscovery extends Construct implements ITraefikDiscovery {
 
     // Unless `nodes` is set: instances, their A and PTR records, an IAM role, and a bucket if the user data is too large.
     this.nodes = createMachines(this, props);
+    props = { ...props, clientCidrs: props.clientCidrs ?? defaultClients(this, this.nodes) };
 
-    // In a hardened cluster or with secrets, this also installs a read-only proxy on Marathon's machines.
+    // This also installs a read-only proxy on Marathon's machines, unless an open cluster's Marathon is not ready for secrets.
     const settings = resolveSettings(this, this.nodes, props);
     const { model } = settings;
     this._model = model;
@@ -236,5 +239,4 @@ class ImportedTraefik extends Construct implements ITraefikDiscovery {
 
 function installDnsmasq(nodes: INodes, path: string, domain: string, addresses: readonly string[]): void {
   nodes._machines.add({ role: dnsmasqRole(path, nodes.operatingSystem, domain, addresses) });
-  nodes._machines.aws?.security.expectOutboundRules();
 }

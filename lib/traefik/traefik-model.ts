@@ -52,7 +52,7 @@ export interface TraefikModel {
   readonly template?: string;
   /** The user's additional flags. */
   readonly flags: readonly Entry[];
-  /** For Traefik 1: whether tasks get the forwarding headers of clients, if the user has chosen. */
+  /** For Traefik 1: whether tasks get the forwarding headers of clients. */
   readonly trustsForwardedHeaders?: boolean;
   readonly process: ProcessSettings;
 }
@@ -113,7 +113,7 @@ export function resolveTraefik(
 /** Lists all flags that are wrong whatever the cluster is. */
 export function checkTraefikSettings(path: string, props: Partial<TraefikDiscoveryProps>): void {
   const isPublic = props.publicHttps !== undefined;
-  const version = versionOf(props.binary ?? {}, propertyOfVersion2(props) !== undefined);
+  const version = versionOf(props.binary ?? {});
   checkAll(
     () => traefikFlags(path, props.extraFlags, { isVersion2: isVersion2(version), isClosed: false, isPublic }),
     () => checkProcess(path, props),

@@ -23,8 +23,9 @@ export enum TraefikLogLevel {
 export interface TraefikBinary {
   /**
    * Traefik version: from 1.0.0 to 1.7.34, or of 2.11. It determines which options are available. `2.11` stands for 2.11.64.
+   * With `url` or `sha256`, a complete version is required. Traefik 1 gets no security updates.
    *
-   * @default - 1.7.33, or 2.11.64 with `publicHttps` or `tcpPorts`
+   * @default "2.11"
    */
   readonly version?: string;
 
@@ -155,6 +156,7 @@ export interface TraefikPublicHttps {
 export interface TraefikMarathonOptions extends PlainOptions {
   /**
    * Text of a custom template (`filename`), which generates Traefik's configuration for the applications. Requires Traefik 1.
+   * Clients can then forge their forwarding headers, which you must accept in `extraFlags`.
    *
    * @default - Traefik's built-in template
    */
@@ -183,7 +185,7 @@ export interface TraefikMarathonOptions extends PlainOptions {
   readonly dcosToken?: Secret;
 
   /**
-   * How to verify the TLS certificate of Marathon. Traefik uses HTTPS only if Marathon has `options.disableHttp`, or is imported with `https`.
+   * How to verify the TLS certificate of Marathon. Marathon must serve only HTTPS, or be imported with `https`.
    *
    * @default - against the CA certificates of the operating system
    */
@@ -209,7 +211,7 @@ export interface TraefikDiscoveryOptions extends MachineOptions, DaemonProcessPr
   /**
    * Version and source of the Traefik binary.
    *
-   * @default - version 1.7.33 from github.com, or 2.11.64 with `publicHttps` or `tcpPorts`
+   * @default - version 2.11.64 from github.com
    */
   readonly binary?: TraefikBinary;
 
@@ -319,9 +321,11 @@ export interface TraefikDiscoveryOptions extends MachineOptions, DaemonProcessPr
   readonly apiPort?: number;
 
   /**
-   * IPv4 networks that can send HTTP requests to the private routes. If nothing can reach these routes, synthesis warns, unless this is `[]`.
+   * IPv4 networks that can send HTTP requests to the private routes. In addition, an application's `dependencies` allow its
+   * agents, and `connections.allowFrom()` allows other components. Set it to `[]` to allow only those.
    *
-   * @default - none; an application's `dependencies` allow its agents, and `connections.allowFrom()` allows other components
+   * @default - the VPC of a `new ClusterNetwork()`. None in an imported VPC, on existing hosts, and in a `MesosCluster` with your own
+   * `network`; synthesis then warns if nothing can reach the routes
    */
   readonly clientCidrs?: string[];
 
@@ -352,8 +356,11 @@ export interface TraefikDiscoveryOptions extends MachineOptions, DaemonProcessPr
    * option of a tracer, a certificate resolver, or a different provider.
    *
    * Use the flags of your version. Traefik 2 gets them in its file. The process of `publicHttps` gets those for logs, metrics, tracing,
-   * plugins, `serversTransport`, and `entryPoints.public.transport`. Traefik 1.7 also accepts 2.11's flag
-   * `entryPoints.http.forwardedHeaders.insecure`. With `"false"`, it replaces the forwarding headers of clients.
+   * plugins, `serversTransport`, and `entryPoints.public.transport`.
+   *
+   * Traefik replaces the forwarding headers of clients. Behind your own proxy, Traefik 1 also accepts 2.11's flag
+   * `entryPoints.http.forwardedHeaders.insecure`: with `"true"`, it passes them on. Versions before 1.7 and a `template` cannot replace
+   * them, and so require that flag.
    *
    * Traefik 2.11 ends an upload after 60 seconds, unless you set `entryPoints.public.transport.respondingTimeouts.readTimeout`,
    * for example to `10m`. For private routes, write `http` or `https` instead of `public`. A connection to a task gets 2 seconds,

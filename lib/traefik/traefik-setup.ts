@@ -1,7 +1,9 @@
 import { Construct } from "constructs";
+import { ConfigurationError } from "../core/errors";
 import { MachineRole } from "../machine/machine-fragment";
 import { IMarathonService } from "../marathon/marathon-service";
 import { ClusterServices } from "../mesos/cluster-services";
+import { guardTraefikVersion } from "../migrations/traefik-version";
 import { vpcBlocks } from "../network/addresses";
 import { ApplicationLoadBalancer } from "../network/load-balancers/application-load-balancer";
 import { checkSameVpc } from "../network/network-context";
@@ -46,9 +48,28 @@ export function resolveSettings(traefik: Construct, nodes: INodes, props: Traefi
   };
   const { settings } = access;
   const model = resolveTraefik(traefik.node.path, { ...context, ...settings }, { ...props, basicAuth: settings.basicAuth });
+  checkMarathonTls(traefik, model, props);
+  guardTraefikVersion(traefik, props);
 
   const definitions = new Definitions(model, props.marathon._api?.routing.applications ?? []);
   return { model, access, definitions, hasZone: props.privateZone ?? network !== undefined };
+}
+
+function checkMarathonTls(
+  { node }: Construct,
+  { endpoints }: TraefikModel,
+  { marathon, marathonTls }: TraefikDiscoveryProps,
+): void {
+  if (marathonTls !== undefined && endpoints.some((url) => url.startsWith("http://"))) {
+    const toHttps =
+      marathon._nodes === undefined
+        ? "import Marathon with https: true and its port for HTTPS"
+        : "set tls of Marathon without options.disableHttp: false";
+    throw new ConfigurationError(node.path, {
+      what: "marathonTls requires HTTPS, but Traefik reads Marathon over plain HTTP, which also exposes any password",
+      fix: `${toHttps}, or remove marathonTls`,
+    });
+  }
 }
 
 /** Gives each machine the service, and makes it known to the cluster's metrics and to the commands. */

@@ -1,12 +1,12 @@
 import { Construct } from "constructs";
 import { checkLater } from "../core/check-later";
 import { warn } from "../core/warnings";
+import { warnAboutMachines } from "../mesos/machine-warnings";
 import { checkRealZones } from "../nodes/aws/zone-checks";
 import { INodes } from "../nodes/nodes";
 import { UpgradeGuard } from "../record/upgrade-guard";
 import { FrameworkSecrets } from "../workloads/secrets/framework-secrets";
 import { flagWarnings } from "./configuration/flag-checks";
-import { warnAboutDefaults } from "./default-warnings";
 import { versionWarning } from "./routes";
 import type { TraefikDiscovery } from "./traefik-discovery";
 import { TraefikDiscoveryProps } from "./traefik-props";
@@ -19,17 +19,8 @@ export function warnAboutSettings(
   props: TraefikDiscoveryProps,
 ): void {
   checkLater(traefik, () => ({ warnings: flagWarnings(model, definitions) }));
-  warnAboutDefaults(traefik, nodes, model, props);
+  warnAboutMachines(traefik, nodes, props.marathon.masters);
   guardTemplate(traefik, props);
-
-  if (props.marathonTls !== undefined && model.endpoints.some((url) => url.startsWith("http://"))) {
-    const fix =
-      props.marathon._nodes === undefined
-        ? "import Marathon with https: true and its port for HTTPS"
-        : "set tls and options.disableHttp of Marathon";
-    const what = "marathonTls has no effect, because Traefik reads Marathon over plain HTTP, which also exposes any password";
-    warn(traefik, "marathon-over-http", `${what}; ${fix}`);
-  }
 
   const warning = versionWarning(model, props.marathon._version);
   if (warning !== undefined) {

@@ -4,11 +4,11 @@ import { checkSecret } from "../../machine/secrets/secret";
 /** The certificate with which Jenkins serves HTTPS on its machine. */
 export class JenkinsTls {
   /**
-   * The certificate that Jenkins' machine has for the cluster. The masters must have `security` or `tls`. Clients must trust the cluster's
+   * The certificate that Jenkins' machine has for the cluster. The masters must be hardened, or have `tls`. Clients must trust the cluster's
    * CA.
    */
   public static fromCluster(): JenkinsTls {
-    return new JenkinsTls();
+    return new JenkinsTls(true);
   }
 
   /**
@@ -19,10 +19,17 @@ export class JenkinsTls {
   public static fromCertificate(pair: KeyAndCertificate): JenkinsTls {
     checkSecret("JenkinsTls", "certificate", pair.certificate);
     checkSecret("JenkinsTls", "privateKey", pair.privateKey);
-    return new JenkinsTls(pair);
+    return new JenkinsTls(true, pair);
+  }
+
+  /** Plain HTTP, even if the masters have TLS. Passwords and the secrets of build agents then cross the network unencrypted. */
+  public static none(): JenkinsTls {
+    return new JenkinsTls(false);
   }
 
   private constructor(
+    /** @internal */
+    public readonly _isEnabled: boolean,
     /** @internal */
     public readonly _own?: KeyAndCertificate,
   ) {}

@@ -19,12 +19,12 @@ const KEYSTORE = `/run/${RUNTIME_DIRECTORY}/keystore.p12`;
 /** Java requires a password. It is no secret, because only the owner of the key can read the keystore. */
 const KEYSTORE_PASSWORD = "jenkins";
 
+const PLAIN_HTTP = "serve plain HTTP with tls: JenkinsTls.none()";
+const SET_BY_TLS = `remove it, because \`tls\` sets up HTTPS, or ${PLAIN_HTTP}`;
+
 const MANAGED = reserve(
-  [
-    /^(http2|https(Port|ListenAddress|KeyStore|PrivateKey|CertificateAlias|RedirectHttp))/,
-    "remove it, because `tls` sets up HTTPS",
-  ],
-  [/^JENKINS_HTTP[S2]_/, "remove it, because `tls` sets up HTTPS"],
+  [/^(http2|https(Port|ListenAddress|KeyStore|PrivateKey|CertificateAlias|RedirectHttp))/, SET_BY_TLS],
+  [/^JENKINS_HTTP[S2]_/, SET_BY_TLS],
   [/^https(VerifyClient|Sni)/, "remove it, because a load balancer sends neither a certificate nor a server name"],
 );
 
@@ -48,14 +48,14 @@ export function resolveServerTls(
   { tls, extraFlags = {}, environment = {} }: Partial<JenkinsMesosProps>,
   { version, plugin, templates, hasClusterTls }: ServerTlsContext,
 ): ServerTls | undefined {
-  if (tls === undefined) {
+  if (!(tls?._isEnabled ?? hasClusterTls)) {
     return undefined;
   }
-  if (upgradesForTls(version, plugin).length > 0) {
+  if (!isAtLeast(version, TLS_SINCE) || !plugin.isHttp) {
     throw new ConfigurationError(path, {
       what: `tls requires Jenkins ${TLS_SINCE} or later with the mesos plugin 2.0, so that build agents can verify the certificate`,
       got: `Jenkins ${version} with the plugin ${plugin.version}`,
-      fix: "upgrade them, or create a JenkinsMesos without tls",
+      fix: `upgrade them, or ${PLAIN_HTTP}`,
     });
   }
   Object.keys(extraFlags).forEach((name) => checkNotReserved(path, "extraFlags", name, [MANAGED]));
@@ -66,36 +66,21 @@ export function resolveServerTls(
       throw new ConfigurationError(path, {
         what: `agentTemplates[${index}].jnlpArgs must not turn off the check of the certificate with tls`,
         got: option,
-        fix: "remove it, because build agents get Jenkins' certificate",
+        fix: `remove it, because build agents get Jenkins' certificate, or ${PLAIN_HTTP}`,
       });
     }
   });
-  if (tls._own !== undefined) {
+  if (tls?._own !== undefined) {
     return { certificate: `${CONFIGURATION}/tls/certificate.pem`, key: `${CONFIGURATION}/tls/key.pem`, own: tls._own };
   }
   if (!hasClusterTls) {
     throw new ConfigurationError(path, {
-      what: "tls with JenkinsTls.fromCluster() requires masters with `security` or `tls`",
-      fix: "use JenkinsTls.fromCertificate(), or close the cluster",
+      what: "tls with JenkinsTls.fromCluster() requires masters that are hardened or have `tls`",
+      fix: "use JenkinsTls.fromCertificate(), or harden the cluster",
     });
   }
   const { certificate, key } = certificateFiles("jenkins");
   return { certificate, key };
-}
-
-/** Returns the versions that `tls` requires and this Jenkins lacks. */
-function upgradesForTls(version: string, plugin: MesosPlugin): string[] {
-  return [
-    ...(isAtLeast(version, TLS_SINCE) ? [] : [`Jenkins ${TLS_SINCE} or later`]),
-    ...(plugin.isHttp ? [] : ["the mesos plugin 2.0"]),
-  ];
-}
-
-/** Returns the warning for a Jenkins without `tls` in a hardened cluster. */
-export function plainHttpWarning(version: string, plugin: MesosPlugin): string {
-  const upgrades = upgradesForTls(version, plugin);
-  const firstStep = upgrades.length === 0 ? "" : `upgrade to ${upgrades.join(" with ")}, and then `;
-  return `Jenkins takes passwords over plain HTTP, although its cluster is closed; ${firstStep}set tls to JenkinsTls.fromCluster(), which is the default in addJenkins() of a MesosCluster`;
 }
 
 /** Returns the options of Jenkins that serve HTTPS on a port. */

@@ -9,6 +9,7 @@ import type { JenkinsModel } from "../jenkins-model";
 import { JenkinsPlugins, PluginSet } from "../plugins/jenkins-plugins";
 import { managedSettings } from "./managed-settings";
 import { LIBRARY_FILE, mergeFile } from "./merge";
+import { realmWithoutStrategy } from "./risky-settings";
 import { Setting } from "./setting";
 import { ambiguousChoices } from "./single-choices";
 import { givenValues, pluginOption } from "./value-sources";
@@ -29,7 +30,7 @@ export interface ConfigurationAsCode {
   readonly values: Lookup;
 }
 
-/** Reads and merges the files in `configurationAsCode`, if there are any. `configurationWarnings()` has the other checks. */
+/** Reads and merges the files in `configurationAsCode`, if there are any. `configurationFindings()` has the other checks. */
 export function readConfigurationAsCode(
   path: string,
   props: Partial<JenkinsMesosProps>,
@@ -57,7 +58,8 @@ export function readConfigurationAsCode(
   const isDefaultPlugin = JenkinsPlugins.MESOS_2_0.some(({ sha256 }) => sha256 === plugin?.sha256);
   const root = new Setting(merged, values);
   const refusals = [
-    ...managedSettings(root).filter(({ isRefused }) => isRefused),
+    ...managedSettings(root),
+    ...realmWithoutStrategy(root),
     ...ambiguousChoices(root),
     ...(isDefaultPlugin ? unloadableYaml(root) : []),
   ];

@@ -1,4 +1,4 @@
-import { WarningDetails } from "../../core/warning-ids";
+import { ErrorDetails } from "../../core/errors";
 import { Setting } from "./setting";
 
 // The plugin also accepts the name of an implementation's class, with or without its suffix.
@@ -23,24 +23,11 @@ const MANAGED: ReadonlyArray<readonly [keys: string, fix: string, unless?: strin
   ["unclassified.location|jenkinsLocation|jenkinsLocationConfiguration.url", "remove it, and set `https` or `url`"],
 ];
 
-export interface Conflict extends WarningDetails {
-  /** Only the usual spelling is an error, because released programs can have the setting in a different one. */
-  readonly isRefused: boolean;
-}
-
-export function managedSettings(root: Setting): Conflict[] {
+export function managedSettings(root: Setting): ErrorDetails[] {
   return MANAGED.flatMap(([keys, fix, unless]) =>
     root
       .all(keys)
       .filter((setting) => unless === undefined || setting.get(unless) === undefined)
-      .map(({ label, position, children }) => ({
-        id: "jenkins-managed-setting",
-        what: `${label} conflicts with a setting of the library`,
-        fix,
-        isRefused:
-          position.key === keys.replace(/\|\w+/g, "") &&
-          !position.isInherited &&
-          !children.some((child) => child.position.name === unless),
-      })),
+      .map(({ label }) => ({ what: `${label} conflicts with a setting of the library`, fix })),
   );
 }

@@ -1,3 +1,4 @@
+import { ErrorDetails } from "../../core/errors";
 import { WarningDetails } from "../../core/warning-ids";
 import { FULL_CONTROL, LOCAL_REALM } from "./managed-settings";
 import { isApplied, listed, Setting } from "./setting";
@@ -7,6 +8,9 @@ const SECRET_KEY =
 
 /** Empty text, a switch, a hash, text that Jenkins has encrypted, or text with a variable. */
 const NO_SECRET = /^(true|false|#jbcrypt:.*|\{[\w+/=]+\}|)$|\$\{/i;
+
+const STRATEGY = "jenkins.authorizationStrategy";
+const NARROW_STRATEGY = "a strategy such as globalMatrix of the plugin matrix-auth";
 
 /** Warns about settings that delete what people have created in Jenkins. The plugins have no option that merges these lists. */
 export function deletions(root: Setting): WarningDetails[] {
@@ -54,23 +58,26 @@ export function plainPasswords(root: Setting): WarningDetails[] {
 }
 
 /** The library's strategy gives every user full control, which suits only a realm whose accounts an administrator creates. */
-export function unintendedAdministrators(root: Setting): WarningDetails[] {
-  const id = "jenkins-users-are-administrators";
-  const fix = "a strategy such as globalMatrix of the plugin matrix-auth";
-  const hasStrategy = root.get("jenkins.authorizationStrategy") !== undefined;
-
-  const signup = root.all(`${LOCAL_REALM}.allowsSignup`).find(({ isTrue, isKnown }) => isTrue || !isKnown);
-  if (signup !== undefined && (!hasStrategy || root.get(FULL_CONTROL) !== undefined)) {
-    const what = `${signup.label} ${signup.isKnown ? "lets" : "can let"} everyone create an account, and each account is an administrator`;
-    return [{ id, what, fix: `set it to false, or use ${fix}` }];
-  }
-
+export function realmWithoutStrategy(root: Setting): ErrorDetails[] {
   const realm = root.get("jenkins.securityRealm");
-  if (realm !== undefined && root.get(LOCAL_REALM) === undefined && !hasStrategy) {
-    const what = `the files set ${realm.label} but no jenkins.authorizationStrategy, so by default everyone who can log in is an administrator`;
-    return [{ id, what, fix: `add ${fix}` }];
+  // The realm `none` has its own error.
+  const isExternal = realm !== undefined && root.get(`${LOCAL_REALM}|none`) === undefined;
+  if (!isExternal || root.get(STRATEGY) !== undefined) {
+    return [];
   }
-  return [];
+
+  const what = `${realm.label} requires ${STRATEGY}, or everyone who can log in is an administrator`;
+  return [{ what, fix: `add ${NARROW_STRATEGY}, or loggedInUsersCanDoAnything with allowAnonymousRead: false to accept that` }];
+}
+
+export function openSignup(root: Setting): WarningDetails[] {
+  const signup = root.all(`${LOCAL_REALM}.allowsSignup`).find(({ isTrue, isKnown }) => isTrue || !isKnown);
+  if (signup === undefined || (root.get(STRATEGY) !== undefined && root.get(FULL_CONTROL) === undefined)) {
+    return [];
+  }
+
+  const what = `${signup.label} ${signup.isKnown ? "lets" : "can let"} everyone create an account, and each account is an administrator`;
+  return [{ id: "jenkins-users-are-administrators", what, fix: `set it to false, or use ${NARROW_STRATEGY}` }];
 }
 
 /** No strategy helps, because a client can name any user and any group. */

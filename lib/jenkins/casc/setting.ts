@@ -8,8 +8,6 @@ interface Position {
   /** All keys from the top, as the file spells them. */
   readonly key: string;
   readonly place: Place;
-  /** Whether `<<` supplies the setting, or a setting around it. */
-  readonly isInherited: boolean;
 }
 
 /** A value in the merged files, as Jenkins reads it. */
@@ -17,7 +15,7 @@ export class Setting {
   public constructor(
     public readonly node: YamlNode,
     private readonly lookup: Lookup,
-    public readonly position: Position = { name: "", key: "", place: node, isInherited: false },
+    public readonly position: Position = { name: "", key: "", place: node },
   ) {}
 
   /** The key and its place, for messages. */
@@ -47,7 +45,7 @@ export class Setting {
   public get children(): Setting[] {
     const { node, lookup, position } = this;
     if (node.kind === "mapping") {
-      return expandedEntries(node).map(({ key, value, isInherited }) => this.child(key.text, key, value, isInherited));
+      return expandedEntries(node).map(({ key, value }) => this.child(key.text, key, value));
     }
     return node.kind === "list" ? node.items.map((item) => new Setting(item, lookup, { ...position, place: item })) : [];
   }
@@ -83,15 +81,15 @@ export class Setting {
       const { node } = setting;
       if (node.kind === "scalar") {
         const empty: YamlNode = { ...node, kind: "mapping", entries: [], hasMergeKey: false };
-        return names.includes(setting.text.toLowerCase()) ? [setting.child(node.text, node, empty, false)] : [];
+        return names.includes(setting.text.toLowerCase()) ? [setting.child(node.text, node, empty)] : [];
       }
       return setting.children.filter(({ position, isDropped }) => !isDropped && names.includes(position.name.toLowerCase()));
     });
   }
 
-  private child(name: string, place: Place, node: YamlNode, isInherited: boolean): Setting {
+  private child(name: string, place: Place, node: YamlNode): Setting {
     const key = this.position.key === "" ? name : `${this.position.key}.${name}`;
-    return new Setting(node, this.lookup, { name, key, place, isInherited: isInherited || this.position.isInherited });
+    return new Setting(node, this.lookup, { name, key, place });
   }
 }
 

@@ -1,11 +1,11 @@
-import { WarningDetails } from "../../core/warning-ids";
+import type { Findings } from "../../core/check-later";
 import type { MachineConfig } from "../../machine/merge";
 import type { JenkinsModel } from "../jenkins-model";
 import { isAtLeast } from "../plugins/jenkins-plugins";
 import { aboutFiles, YAML_PLUGIN } from "./configuration-as-code";
 import { managedSettings } from "./managed-settings";
 import { missingValues } from "./missing-values";
-import { controllerBuilds, deletions, plainPasswords, trustedHeaders, unintendedAdministrators } from "./risky-settings";
+import { controllerBuilds, deletions, openSignup, plainPasswords, trustedHeaders } from "./risky-settings";
 import { blockedServers } from "./servers";
 import { Setting } from "./setting";
 import { keysOfOtherPlugins, missingPlugins, outdatedKeys, unknownSections } from "./unknown-keys";
@@ -15,14 +15,14 @@ import { ignoredValues, mixedSpellings, tooManyAliases, unloadableYaml } from ".
 /** Earlier versions of the plugin replace a missing value with empty text. */
 const STRICT_SINCE = "2062";
 
-/** Returns the warnings about `configurationAsCode`. Call it at the end of the synthesis, because other constructs add files and rules. */
-export function configurationWarnings(
+/** Checks `configurationAsCode` with the values on the machine. Call it at the end of the synthesis, because other constructs add files and rules. */
+export function configurationFindings(
   model: JenkinsModel,
   machine: MachineConfig,
   isBlocked: (port: number) => boolean,
-): WarningDetails[] {
+): Findings {
   if (model.configurationAsCode === undefined) {
-    return [];
+    return {};
   }
 
   const { merged, files, values } = model.configurationAsCode;
@@ -34,11 +34,10 @@ export function configurationWarnings(
   const installed = model.plugins.map(({ name }) => name);
   const asksForStrict = /^true$/i.test(pluginOption(values, "casc.strict.secret.resolution") ?? "true");
 
-  return [
+  const warnings = [
     ...deletions(root),
-    ...managedSettings(root),
     ...trustedHeaders(root),
-    ...unintendedAdministrators(root),
+    ...openSignup(root),
     ...controllerBuilds(root),
     ...plainPasswords(root),
     ...unloadableYaml(root),
@@ -50,5 +49,6 @@ export function configurationWarnings(
     ...outdatedKeys(root, model.version),
     ...ignoredValues(root),
     ...blockedServers(root, isBlocked, machine.outbound?.proxy !== undefined),
-  ].map(aboutFiles);
+  ];
+  return { errors: managedSettings(root).map(aboutFiles), warnings: warnings.map(aboutFiles) };
 }

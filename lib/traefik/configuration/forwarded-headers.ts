@@ -14,20 +14,17 @@ export const FORWARDED_HEADERS = [
 const FLAG = /^entryPoints\.[^.]+\.forwardedHeaders\b/i;
 
 /** The flag of Traefik 2.11 for each entry point. */
-export function trustFlags({ https }: Pick<TraefikModel, "https">): string[] {
+function trustFlags({ https }: Pick<TraefikModel, "https">): string[] {
   return ["http", ...(https === undefined ? [] : ["https"])].map((name) => `entryPoints.${name}.forwardedHeaders.insecure`);
 }
 
 /**
  * Traefik 1 passes on the forwarding headers of every client, and has no flag against that. Its `trustedIPs` do not help either, because it
  * trusts a client that names one of them in X-Forwarded-For. So the task filter implements the flag of Traefik 2.11, for all entry points.
+ * As in 2.11, its default is "false".
  */
 export function withForwardedHeaders(path: string, model: TraefikModel): TraefikModel {
   const given = model.flags.filter(([flag]) => FLAG.test(flag));
-  if (given.length === 0) {
-    return model;
-  }
-
   const describe = (flags: readonly Entry[]) => flags.map(([flag, value]) => `${flag}=${value || "true"}`).sort();
   const got = describe(given).join(", ");
   const names = trustFlags(model);
@@ -36,19 +33,21 @@ export function withForwardedHeaders(path: string, model: TraefikModel): Traefik
     describe(names.map((name) => [name, value]))
       .join(", ")
       .toLowerCase();
-  if (!areAll("true") && !areAll("false")) {
+  const isTrusted = areAll("true");
+  if (given.length > 0 && !isTrusted && !areAll("false")) {
     throw new ConfigurationError(path, {
       what: `extraFlags must trust the forwarding headers of all clients or of none with Traefik ${model.version}`,
       got,
-      fix: `set only ${names.join(" and ")}, to "true" or "false", or set binary to { version: "2.11" }`,
+      fix: `set only ${names.join(" and ")}, to "true" or "false", or remove \`binary\` to use Traefik 2.11`,
     });
   }
-  if (areAll("false") && !adaptsRoutes(model)) {
+  if (!isTrusted && !adaptsRoutes(model)) {
+    const flags = names.map((name) => `"${name}": "true"`).join(", ");
     throw new ConfigurationError(path, {
-      what: `${names[0]} in extraFlags can be "false" only with Traefik 1.7 or later, and without a template`,
+      what: "binary.version must be 1.7 or later, without a template, so that clients cannot forge X-Real-Ip and the X-Forwarded-* headers",
       got: model.template === undefined ? model.version : "a template",
-      fix: 'remove the flag, or set binary to { version: "2.11" } and remove any template',
+      fix: `upgrade Traefik and remove any template, or accept these headers with extraFlags: { ${flags} }`,
     });
   }
-  return { ...model, flags: model.flags.filter((flag) => !given.includes(flag)), trustsForwardedHeaders: areAll("true") };
+  return { ...model, flags: model.flags.filter((flag) => !given.includes(flag)), trustsForwardedHeaders: isTrusted };
 }

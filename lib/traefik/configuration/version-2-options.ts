@@ -3,6 +3,7 @@ import { isPlainObject } from "../../core/plain-object";
 import { checkValue } from "../../settings/check-value";
 import { Entry } from "../../settings/pass-through";
 import { literal, text } from "../../settings/value-types";
+import { CHOOSE_TRAEFIK_1 } from "../daemon/traefik-binary";
 import { TraefikMarathonOptions } from "../traefik-props";
 
 /** A section of traefik.toml. */
@@ -22,7 +23,7 @@ export function checkVersion2(path: string, version: string, options: TraefikMar
     throw new ConfigurationError(path, {
       what: `${removed} requires Traefik 1`,
       got: version,
-      fix: "remove it, and set `routes` on the applications",
+      fix: `remove it and set \`routes\` on the applications, or set ${CHOOSE_TRAEFIK_1}`,
     });
   }
   checkValue(path, { constraints }, LITERAL_FILTER);
@@ -31,7 +32,7 @@ export function checkVersion2(path: string, version: string, options: TraefikMar
     throw new ConfigurationError(path, {
       what: `constraints must not contain * with filterMarathonConstraints, because Traefik ${version} compares whole constraints`,
       got: pattern,
-      fix: "use a complete one, such as tag==rack_id:CLUSTER:rack-1",
+      fix: `use a complete one, such as tag==rack_id:CLUSTER:rack-1, or set ${CHOOSE_TRAEFIK_1}`,
     });
   }
 }

@@ -50,7 +50,7 @@ function startingLabels({ constraints = [] }: TraefikMarathonOptions): Record<st
 /** What the filter must know to derive the routes as Traefik 1.7 does. */
 function routeOptions({ domain, marathon, trustsForwardedHeaders }: TraefikModel) {
   const { exposedByDefault, forceTaskHostname, groupsAsSubDomains, marathonLBCompatibility } = marathon;
-  const dropHeaders = trustsForwardedHeaders === false ? FORWARDED_HEADERS : [];
+  const dropHeaders = trustsForwardedHeaders === true ? [] : FORWARDED_HEADERS;
   return { domain, exposedByDefault, forceTaskHostname, groupsAsSubDomains, marathonLBCompatibility, dropHeaders };
 }
 

@@ -8,7 +8,10 @@ import { literal, text } from "../../settings/value-types";
 import { TraefikBinary } from "../traefik-props";
 
 /** 1.7.34 changes only the provider for Kubernetes, and its checksums are unknown. */
-const NEWEST_KNOWN = "1.7.33";
+const TRAEFIK_1 = "1.7.33";
+
+/** The code that chooses Traefik 1, for messages. */
+export const CHOOSE_TRAEFIK_1 = `binary: { version: "${TRAEFIK_1}" }`;
 
 /** The newest release of the last line with a provider for Marathon that is known to exist. */
 export const TRAEFIK_2 = "2.11.64";
@@ -42,8 +45,8 @@ export function adaptsRoutes({ version, template }: { readonly version: string; 
 }
 
 /** The user's version, or the default. */
-export function versionOf({ version }: TraefikBinary, needsVersion2: boolean): string {
-  return version === "2.11" ? TRAEFIK_2 : (version ?? (needsVersion2 ? TRAEFIK_2 : NEWEST_KNOWN));
+export function versionOf({ version = "2.11" }: TraefikBinary): string {
+  return version === "2.11" ? TRAEFIK_2 : version;
 }
 
 export const TRAEFIK = "/usr/local/bin/traefik";
@@ -61,7 +64,7 @@ export function resolveBinary(
 ): { readonly version: string; readonly download: MachineDownload } {
   const { url, sha256 } = binary;
   checkValue(path, { "binary.version": binary.version }, RELEASE);
-  const version = versionOf(binary, propertyOf2 !== undefined);
+  const version = versionOf(binary);
   if (isVersion2(version)) {
     return { version, download: releaseArchive(path, architecture, version, binary) };
   }
@@ -92,7 +95,7 @@ function releaseArchive(path: string, architecture: Architecture, version: strin
     throw new ConfigurationError(path, {
       what: "binary.version must be a complete version with binary.url or binary.sha256, because the default can change",
       got: binary.version,
-      fix: `set it to the version of the archive, such as ${TRAEFIK_2}`,
+      fix: `set it to the version of your download, such as "${TRAEFIK_2}" for a .tar.gz, or "${TRAEFIK_1}" for a binary of Traefik 1`,
     });
   }
   if (url !== undefined && sha256 === undefined) {

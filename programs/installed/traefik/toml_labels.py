@@ -2,14 +2,10 @@
 
 import re
 
-# Some users escape their labels for TOML themselves, such as `\\d` for `\d`. These labels work, and must keep their meaning.
-TOML_STRING = r'(?:[^"\\]|\\[btnfr"\\]|\\(?:u|U0000)(?![dD][89a-fA-F])[0-9a-fA-F]{4}|\\U00(?:0[1-9a-fA-F]|10)[0-9a-fA-F]{4})*\Z'
-
 
 def toml_text(text):
     # type: (str) -> str
-    if not re.match(TOML_STRING, text):
-        text = re.sub(r'["\\]', r"\\\g<0>", text)
+    text = re.sub(r'["\\]', r"\\\g<0>", text)
     return re.sub("[\0\n\r]", lambda match: "\\u%04x" % ord(match.group()), text)
 
 

@@ -4,6 +4,7 @@ import { WarningDetails } from "../../../core/warning-ids";
 import type { Connections } from "../../../network/security-groups/connections";
 import { JsonObject } from "../../../workloads/definitions/definition-catalogue";
 import { Workload } from "../placement/workload";
+import { restrictionOf } from "./restrictions";
 import { needsDomain, publicLabel, RouteModel } from "./route-model";
 import type { TcpAddress } from "./tcp-routes";
 
@@ -20,6 +21,8 @@ export interface Proxy {
   checkPublicHost(host: string, subject: string): ErrorDetails | undefined;
   /** The addresses of an application, and why requests would fail. */
   serve(application: Workload): Served;
+  /** The logins and other restrictions of an application that this proxy would ignore. */
+  checkRestrictions?(application: Workload): ErrorDetails[];
   /** Why requests would fail because of names that the whole app defines: those in labels, and those of DNS records. */
   checkNames(application: Workload): WarningDetails[];
 }
@@ -72,24 +75,42 @@ export function addToRouting(
     service.proxies.forEach((proxy) => proxy.admit(workload));
   }
   return () => {
-    const { errors, warnings = [] }: Findings = isPod ? { errors: [] } : checkRouting(service, workload);
-    return { errors, warnings: [...warnings, unreadLabel(workload, isPod ? definition : { ...definition, labels: {} }, isPod)] };
+    const routing: Findings = isPod ? {} : checkRouting(service, workload);
+    const isServed = !isPod && service.proxies.some((proxy) => proxy.serve(workload).urls.length > 0);
+    const unread = unreadLabels(workload, isPod ? definition : { ...definition, labels: {} }, { isPod, isServed });
+    return {
+      errors: [...(routing.errors ?? []), ...(unread.errors ?? [])],
+      warnings: [...(routing.warnings ?? []), ...(unread.warnings ?? [])],
+    };
   };
 }
 
 /** Traefik reads only the labels of an application itself, not those of pods, ports, or Docker's containers. */
-function unreadLabel({ subject }: Workload, unread: JsonObject, isPod: boolean): WarningDetails | undefined {
-  const find = (value: unknown, key: string): string[] => {
+function unreadLabels(
+  { subject }: Workload,
+  unread: JsonObject,
+  { isPod, isServed }: Readonly<Record<"isPod" | "isServed", boolean>>,
+): Findings {
+  const find = (value: unknown, key: string): string[][] => {
     const fields = typeof value === "object" && value !== null ? (value as Record<string, unknown>) : {};
-    const names = key === "labels" ? Object.keys(fields) : fields.key === "label" ? [String(fields.value).split("=")[0]] : [];
-    return [...names, ...Object.entries(fields).flatMap(([name, inner]) => find(inner, name))];
+    const ofDocker = fields.key === "label" ? [String(fields.value).split(/=(.*)/s)] : [];
+    const own = key === "labels" ? Object.entries(fields).map(([name, text]) => [name, String(text)]) : ofDocker;
+    return [...own, ...Object.entries(fields).flatMap(([name, inner]) => find(inner, name))];
   };
-  const label = find(unread, "").find((name) => /^traefik\./i.test(name));
+  const labels = find(unread, "").filter(([name]) => /^traefik\./i.test(name));
+  const restricting = labels.find(([name, value = ""]) => isServed && restrictionOf(name, value) !== undefined);
+  const [label] = restricting ?? labels.at(0) ?? [];
+  if (label === undefined) {
+    return {};
+  }
+
   const [place, fix] = isPod
     ? ["pods", "use a MarathonApplication with routes"]
     : ["ports and containers", "move it to the application's labels, or use routes"];
-  const what = `the label ${label} of ${subject} has no effect, because Traefik does not read the labels of ${place}`;
-  return label === undefined ? undefined : { id: "unread-traefik-labels", what, fix };
+  const reason = `because Traefik does not read the labels of ${place}`;
+  return restricting === undefined
+    ? { warnings: [{ id: "unread-traefik-labels", what: `the label ${label} of ${subject} has no effect, ${reason}`, fix }] }
+    : { errors: [{ what: `the label ${label} of ${subject} would not restrict access, ${reason}`, fix }] };
 }
 
 /** Checks an application against the proxies and the other applications. */
@@ -122,7 +143,11 @@ function checkRouting({ proxies, routing, isImported }: Service, application: Wo
     fix: "set publicHttps of the TraefikDiscovery, or remove internetFacing",
   };
   return {
-    errors: [...errors, ...defaultNames.map((name) => claim(routing, application, { internetFacing: false, path: "" }, name))],
+    errors: [
+      ...errors,
+      ...proxies.flatMap((proxy) => proxy.checkRestrictions?.(application) ?? []),
+      ...defaultNames.map((name) => claim(routing, application, { internetFacing: false, path: "" }, name)),
+    ],
     warnings: [
       ...served.flatMap(({ warnings }) => warnings),
       ...proxies.flatMap((proxy) => proxy.checkNames(application)),
