@@ -2,6 +2,9 @@ import { TerraformStack } from "cdktf";
 import {
   AgentScaling,
   ClusterNetwork,
+  ClusterSecurity,
+  DefaultSetting,
+  MachineDefaults,
   MesosAgentPool,
   MesosMasters,
   MesosMetrics,
@@ -31,11 +34,12 @@ describeWithAws("a deployed cluster that gets clusterName and a dashboard", (aws
 
   function stackOf(clusterName?: string): TerraformStack {
     const stack = newStack();
+    new MachineDefaults(stack, "Defaults", { ignoreDefaults: [DefaultSetting.ACCESS] });
     const attributes = { vpcId, cidrBlock: "10.20.0.0/16", domainName: "mesos.internal", subnets: [{ subnetId, ...SUBNET }] };
     const network = ClusterNetwork.fromAttributes(stack, "Network", attributes);
     const nodes = new NodeGroup(stack, "Nodes", { network, size: 1 });
     const zooKeeper = new ZooKeeperEnsemble(stack, "ZooKeeper", { nodes });
-    const masters = new MesosMasters(stack, "Masters", { nodes, zooKeeper });
+    const masters = new MesosMasters(stack, "Masters", { nodes, zooKeeper, security: ClusterSecurity.open() });
     new MesosAgentPool(stack, "Agents", { masters, size: 1 });
     new MesosAgentPool(stack, "Workers", { masters, scaling: AgentScaling.between(1, 2) });
     const destinations = [prometheus(clusterName), MetricsDestination.cloudWatch()];

@@ -1,4 +1,7 @@
 import {
+  ClusterSecurity,
+  DefaultSetting,
+  MachineDefaults,
   MarathonService,
   MesosAgentPool,
   MesosMasters,
@@ -19,11 +22,12 @@ import { appliedResources } from "./applied-stack";
 /** A cluster with metrics in CloudWatch and two Traefiks: on a pool behind a load balancer, and on named machines that masters resolve. */
 function stackWithServices() {
   const stack = newStack();
+  new MachineDefaults(stack, "Defaults", { ignoreDefaults: [DefaultSetting.ACCESS] });
   const network = newNetwork(stack, { cidrBlock: "10.20.0.0/20", availabilityZones: ["eu-west-1a", "eu-west-1b"] });
   const nodes = new NodeGroup(stack, "Nodes", { network, size: 3, hostnamePrefix: "master" });
   const zooKeeper = new ZooKeeperEnsemble(stack, "ZooKeeper", { nodes });
-  const masters = new MesosMasters(stack, "Masters", { nodes, zooKeeper });
-  new MesosAgentPool(stack, "Agents", { masters, size: 2, zoneAware: true });
+  const masters = new MesosMasters(stack, "Masters", { nodes, zooKeeper, security: ClusterSecurity.open() });
+  new MesosAgentPool(stack, "Agents", { masters, size: 2 });
   new MesosMetrics(stack, "Metrics", {
     masters,
     destinations: [MetricsDestination.cloudWatch({ metrics: ["slave/cpus_used"] })],

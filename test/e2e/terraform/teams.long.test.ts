@@ -5,7 +5,7 @@ import { gunzipSync } from "node:zlib";
 import { IamRole } from "@cdktf/provider-aws/lib/iam-role";
 import { Testing } from "cdktf";
 import { reviewOf, risksOf } from "../../../cli/commands/review/review";
-import { MesosCluster, MesosTeam, TraefikDiscovery, TraefikLogLevel } from "../../../lib";
+import { ClusterSecurity, MesosCluster, MesosTeam, TraefikDiscovery, TraefikLogLevel } from "../../../lib";
 import { STREAM_OF_TASK } from "../../../lib/contracts/stack/task-logs";
 import { withoutMachines } from "../../../scripts/embedded-aws/embedded-aws";
 import { DEPLOY_POLICY, permissionsOf } from "../../iam/deploy-policy";
@@ -33,7 +33,10 @@ interface Platform {
 }
 
 function platform({ parameterPaths, taskRoles = ["api"], hasPipelines = false, logLevel, move, change }: Platform) {
-  const { stack, marathon, addPool } = clusterForRoles({ tags: { owner: "platform" } }, { taskLogs: {} });
+  const { stack, marathon, addPool } = clusterForRoles(
+    { tags: { owner: "platform" } },
+    { taskLogs: {}, security: ClusterSecurity.open(), deletionProtection: false },
+  );
   const shared = addPool("Agents", { size: 1 });
   const pools = move && {
     pool: addPool("Own", { size: 1, dedicated: true }),

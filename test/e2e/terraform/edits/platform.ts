@@ -17,7 +17,11 @@ const PARTS: Program["parts"] = {
     props: { members: [1, 2, 3].map((number) => ({ hostname: `node-${number}` })), instanceType: "m6i.2xlarge" },
   },
   ZooKeeper: { type: "ZooKeeperEnsemble", uses: { nodes: "Nodes" } },
-  Masters: { type: "MesosMasters", uses: { nodes: "Nodes", zooKeeper: "ZooKeeper" } },
+  Masters: {
+    type: "MesosMasters",
+    uses: { nodes: "Nodes", zooKeeper: "ZooKeeper" },
+    props: { security: mesos.ClusterSecurity.open() },
+  },
   Agents: {
     type: "MesosAgentPool",
     uses: { masters: "Masters" },

@@ -1,7 +1,7 @@
 import { mkdtempSync, rmSync } from "fs";
 import { tmpdir } from "os";
 import { join } from "path";
-import { NodeGroup, ZooKeeperEnsemble } from "../../../../lib";
+import { DefaultSetting, NodeGroup, ZooKeeperEnsemble } from "../../../../lib";
 import { inRegion, withAspects } from "../../../support/aws/two-regions";
 import { newStack } from "../../../support/cluster";
 import { describeWithAws } from "../../../support/embedded-aws";
@@ -17,7 +17,12 @@ describeWithAws("two clusters in one stack", (aws) => {
     const stack = newStack();
     for (const region of REGIONS) {
       const { scope, network } = inRegion(stack, region);
-      const nodes = new NodeGroup(scope, "Nodes", { network, size: 1, hostnamePrefix: region });
+      const nodes = new NodeGroup(scope, "Nodes", {
+        network,
+        size: 1,
+        hostnamePrefix: region,
+        ignoreDefaults: [DefaultSetting.ACCESS],
+      });
       new ZooKeeperEnsemble(scope, "ZooKeeper", { nodes });
     }
     const terraform = new Terraform(folder, aws());

@@ -1,6 +1,7 @@
 import { Testing } from "cdktf";
 import { Construct } from "constructs";
 import {
+  ClusterSecurity,
   MachineAccess,
   MarathonService,
   MesosMasters,
@@ -44,7 +45,11 @@ function platform({ voters, proxies, stage, acknowledged, addresses }: Layout): 
       access: MachineAccess.ssh({ strictHostKeyChecking: false }),
     });
   const nodes = group(stack, "Nodes", voters);
-  const masters = new MesosMasters(stack, "Masters", { nodes, zooKeeper: new ZooKeeperEnsemble(stack, "ZooKeeper", { nodes }) });
+  const masters = new MesosMasters(stack, "Masters", {
+    nodes,
+    zooKeeper: new ZooKeeperEnsemble(stack, "ZooKeeper", { nodes }),
+    security: ClusterSecurity.open(),
+  });
   const marathon = new MarathonService(stack, "Marathon", { masters });
   new TraefikDiscovery(stack, "Traefik", { marathon, nodes: group(stack, "Proxies", proxies), privateZone: false });
   if (acknowledged !== undefined) {

@@ -1,14 +1,6 @@
 import { readFileSync } from "fs";
 import { join } from "path";
-import {
-  AgentScaling,
-  MachineAccess,
-  MachineDefaults,
-  MesosAgentPool,
-  MesosMasters,
-  NodeGroup,
-  ZooKeeperEnsemble,
-} from "../../../../lib";
+import { AgentScaling, ClusterSecurity, MesosAgentPool, MesosMasters, NodeGroup, ZooKeeperEnsemble } from "../../../../lib";
 import { installAwsCli } from "../../../support/aws/aws-cli";
 import { newNetwork, newStack, Synthesized } from "../../../support/cluster";
 import { describeWithAws } from "../../../support/embedded-aws";
@@ -21,10 +13,14 @@ const TRANSPORT = 'echo "$SCRIPT" | base64 -d | gunzip | sed -n 1p >> drains';
 /** Emulated machines do not boot, so only the removal of agents has its provisioners. */
 function stackJson(hasAgents: boolean): object {
   const stack = newStack();
-  new MachineDefaults(stack, "Defaults", { access: MachineAccess.systemsManager() });
   const network = newNetwork(stack, { availabilityZones: ["eu-west-1a"] });
   const nodes = new NodeGroup(stack, "Nodes", { network, size: 1, hostnamePrefix: "master" });
-  const masters = new MesosMasters(stack, "Masters", { nodes, zooKeeper: new ZooKeeperEnsemble(stack, "ZooKeeper", { nodes }) });
+  const masters = new MesosMasters(stack, "Masters", {
+    nodes,
+    zooKeeper: new ZooKeeperEnsemble(stack, "ZooKeeper", { nodes }),
+    security: ClusterSecurity.open(),
+    deletionProtection: false,
+  });
   new MesosAgentPool(stack, hasAgents ? "Old" : "New", { masters });
   if (hasAgents) {
     new MesosAgentPool(stack, "Workers", { masters, scaling: AgentScaling.between(2, 3) });

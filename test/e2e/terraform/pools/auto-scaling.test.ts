@@ -8,8 +8,10 @@ import {
   Capacity,
   ClusterNetwork,
   ClusterSecurity,
+  DefaultSetting,
   MachineAccess,
   MachineContent,
+  MachineDefaults,
   MachineImage,
   MesosAgentPool,
   MesosAgentPoolProps,
@@ -87,6 +89,7 @@ describeWithAws("a closed spot pool", (aws) => {
 
   function stackOf({ team = "a", heading = "first", ...props }: Settings): TerraformStack {
     const stack = newStack();
+    new MachineDefaults(stack, "Defaults", { ignoreDefaults: [DefaultSetting.ACCESS] });
     (stack.node.findChild("aws") as AwsProvider).defaultTags = [{ tags: { Team: team } }];
     const network = ClusterNetwork.fromAttributes(stack, "Network", {
       vpcId,
@@ -101,7 +104,7 @@ describeWithAws("a closed spot pool", (aws) => {
     const nodes = new NodeGroup(stack, "Nodes", { network, size: 1 });
     const zooKeeper = new ZooKeeperEnsemble(stack, "ZooKeeper", { nodes });
     const security = ClusterSecurity.closed({ parameters: "/mesos" });
-    const masters = new MesosMasters(stack, "Masters", { nodes, zooKeeper, security });
+    const masters = new MesosMasters(stack, "Masters", { nodes, zooKeeper, security, deletionProtection: false });
     const pool = new MesosAgentPool(stack, "Workers", {
       masters,
       scaling: AgentScaling.between(3, 100),
@@ -219,12 +222,12 @@ describeWithAws("a closed spot pool", (aws) => {
     expect([group(), aws().machines()]).toEqual([undefined, []]);
   });
 
-  test("can be planned as a fixed pool with zoneAware", async () => {
+  test("can be planned as a fixed pool, whose agents get their zone", async () => {
     mkdirSync(join(folder, "fixed"));
     const fixed = new Terraform(join(folder, "fixed"), aws());
     // With `access`, the plan shows the files of the machines.
     const access = MachineAccess.systemsManager();
-    fixed.write(stackOf({ scaling: undefined, capacity: undefined, size: 2, zoneAware: true, access }));
+    fixed.write(stackOf({ scaling: undefined, capacity: undefined, size: 2, access }));
     const changes = await fixed.changes();
     expect(changes.filter(({ address }) => address.startsWith("aws_instance.Workers"))).toHaveLength(2);
     expect(JSON.stringify(changes)).toContain("/etc/mesos-agent/attributes/zone");

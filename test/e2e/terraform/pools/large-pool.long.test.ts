@@ -1,7 +1,17 @@
 import { mkdtempSync, rmSync } from "fs";
 import { tmpdir } from "os";
 import { join } from "path";
-import { MesosAgentPool, MesosAgentPoolProps, MesosMasters, NodeGroup, Size, ZooKeeperEnsemble } from "../../../../lib";
+import {
+  ClusterSecurity,
+  DefaultSetting,
+  MachineDefaults,
+  MesosAgentPool,
+  MesosAgentPoolProps,
+  MesosMasters,
+  NodeGroup,
+  Size,
+  ZooKeeperEnsemble,
+} from "../../../../lib";
 import { MAX_SMALL_POOL } from "../../../../lib/nodes/large-pools";
 import { newNetwork, newStack, Synthesized } from "../../../support/cluster";
 import { describeWithAws } from "../../../support/embedded-aws";
@@ -11,8 +21,14 @@ const AGENT = "agents-0002";
 
 function cluster(props: Partial<MesosAgentPoolProps> = {}) {
   const stack = newStack();
+  new MachineDefaults(stack, "Defaults", { ignoreDefaults: [DefaultSetting.ACCESS] });
   const nodes = new NodeGroup(stack, "Nodes", { network: newNetwork(stack), size: 1 });
-  const masters = new MesosMasters(stack, "Masters", { nodes, zooKeeper: new ZooKeeperEnsemble(stack, "Zk", { nodes }) });
+  const masters = new MesosMasters(stack, "Masters", {
+    nodes,
+    zooKeeper: new ZooKeeperEnsemble(stack, "Zk", { nodes }),
+    security: ClusterSecurity.open(),
+    deletionProtection: false,
+  });
   new MesosAgentPool(stack, "Agents", { masters, size: MAX_SMALL_POOL + 1, workDirVolume: { finalSnapshot: false }, ...props });
   return Synthesized.of(stack).json;
 }

@@ -7,6 +7,9 @@ import { reviewOf, risksOf } from "../../../../cli/commands/review/review";
 import {
   AgentScaling,
   ClusterNetwork,
+  ClusterSecurity,
+  DefaultSetting,
+  MachineDefaults,
   MesosAgentPool,
   MesosMasters,
   MesosMetrics,
@@ -73,6 +76,7 @@ describeWithAws("a pool with schedules, and the alarms about machines", (aws) =>
 
   function stackOf(max: number, rack = "a"): TerraformStack {
     const stack = newStack();
+    new MachineDefaults(stack, "Defaults", { ignoreDefaults: [DefaultSetting.ACCESS] });
     const attributes = { vpcId, cidrBlock: "10.20.0.0/16", domainName: "mesos.internal", subnets: [{ subnetId, ...SUBNET }] };
     const nodes = new NodeGroup(stack, "Nodes", {
       network: ClusterNetwork.fromAttributes(stack, "Network", attributes),
@@ -81,6 +85,7 @@ describeWithAws("a pool with schedules, and the alarms about machines", (aws) =>
     const masters = new MesosMasters(stack, "Masters", {
       nodes,
       zooKeeper: new ZooKeeperEnsemble(stack, "ZooKeeper", { nodes }),
+      security: ClusterSecurity.open(),
     });
     const schedules = [
       { cron: MORNING, minCapacity: 2 },

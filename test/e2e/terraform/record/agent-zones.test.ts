@@ -16,10 +16,10 @@ function program({ zones = "ab", size = 2, ...options }: Partial<Edit>) {
   const network = newNetwork(stack, { availabilityZones: [...zones].map((letter) => `eu-west-1${letter}`), natGateways: 1 });
   const nodes = new mesos.NodeGroup(stack, "Nodes", { network, size: 1 });
   const zooKeeper = new mesos.ZooKeeperEnsemble(stack, "ZooKeeper", { nodes });
-  const masters = new mesos.MesosMasters(stack, "Masters", { nodes, zooKeeper });
-  new mesos.MesosAgentPool(stack, "Agents", { masters, size, zoneAware: true });
+  const masters = new mesos.MesosMasters(stack, "Masters", { nodes, zooKeeper, security: mesos.ClusterSecurity.open() });
+  new mesos.MesosAgentPool(stack, "Agents", { masters, size });
 
-  const marathon = new mesos.MarathonService(stack, "Marathon", { masters, resilientApplications: true, ...options });
+  const marathon = new mesos.MarathonService(stack, "Marathon", { masters, ...options });
   const common = { marathon, cmd: "serve", cpus: 0.1, instances: 2 };
   new mesos.MarathonApplication(stack, "Shop", { ...common, id: "/shop" });
   new mesos.MarathonApplication(stack, "Api", { ...common, id: "/api", constraints: [mesos.MarathonConstraint.groupBy("zone")] });

@@ -25,7 +25,7 @@ function program({ node, heapSize, agents, hosts, isOlderVersion = false }: Part
   const network = newNetwork(stack, { availabilityZones: ["eu-west-1a"] });
   const nodes = new mesos.NodeGroup(stack, "Node", { network, size: 1, ...machines, ...node });
   const zooKeeper = new mesos.ZooKeeperEnsemble(stack, "ZooKeeper", { nodes, heapSize });
-  const masters = new mesos.MesosMasters(stack, "Masters", { nodes, zooKeeper });
+  const masters = new mesos.MesosMasters(stack, "Masters", { nodes, zooKeeper, security: mesos.ClusterSecurity.open() });
   const pool = new mesos.MesosAgentPool(stack, "Agents", { masters, size: 2, ...machines, ...agents });
   new mesos.ExistingHosts(stack, "Hosts", {
     access,

@@ -1,7 +1,16 @@
 import { EbsVolume } from "@cdktf/provider-aws/lib/ebs-volume";
 import { TerraformResource, TerraformStack } from "cdktf";
 import { Construct } from "constructs";
-import { FormerPaths, MarathonService, MesosMasters, NodeGroup, ZooKeeperEnsemble } from "../../../../lib";
+import {
+  ClusterSecurity,
+  DefaultSetting,
+  FormerPaths,
+  MachineDefaults,
+  MarathonService,
+  MesosMasters,
+  NodeGroup,
+  ZooKeeperEnsemble,
+} from "../../../../lib";
 import { terraformAddress } from "../../../../lib/terraform/dependencies";
 import { newNetwork, newStack } from "../../../support/cluster";
 import { describeWithAws } from "../../../support/embedded-aws";
@@ -19,6 +28,7 @@ interface Edit {
   readonly marathon: { readonly frameworkName?: string; readonly zkPath?: string } | false;
   readonly hasMasters: boolean;
   readonly hasSecond: boolean;
+  readonly deletionProtection: boolean;
   readonly finish: (stack: TerraformStack) => void;
 }
 
@@ -30,6 +40,7 @@ const SECOND_NAME = "test/Second%2c%20%24%7bb%7d%20%7b%7bc%7d%7d";
 function program(edit: Partial<Edit>): TerraformStack {
   const { rename = String, wrapper, calls = [], privateIps = [], voters = 3, marathon = {}, hasSecond = true } = edit;
   const stack = newStack(rename("test"));
+  new MachineDefaults(stack, "Defaults", { ignoreDefaults: [DefaultSetting.ACCESS] });
   calls.forEach(([path, former]) => FormerPaths.of(stack).add(path, former));
   const network = newNetwork(stack, { availabilityZones: ["eu-west-1a"] }, rename("Network"));
 
@@ -40,7 +51,14 @@ function program(edit: Partial<Edit>): TerraformStack {
   }));
   const nodes = new NodeGroup(scope, rename("Nodes"), { network, members, tags: edit.tags });
   const zooKeeper = new ZooKeeperEnsemble(scope, rename("ZooKeeper"), { nodes });
-  const masters = edit.hasMasters !== false && new MesosMasters(scope, rename("Masters"), { nodes, zooKeeper });
+  const masters =
+    edit.hasMasters !== false &&
+    new MesosMasters(scope, rename("Masters"), {
+      nodes,
+      zooKeeper,
+      security: ClusterSecurity.open(),
+      deletionProtection: edit.deletionProtection,
+    });
   if (masters !== false && marathon !== false) {
     new MarathonService(scope, rename("Marathon"), { masters, ...marathon });
   }
@@ -89,7 +107,11 @@ describeWithAws("the record of a stack with two clusters", (aws) => {
 
   test("advises no former path that is still in use", async () => {
     const finish = (edited: TerraformStack) =>
-      new MesosMasters(edited, "Dedicated", { zooKeeper: edited.node.findChild("ZooKeeper") as ZooKeeperEnsemble, size: 1 });
+      new MesosMasters(edited, "Dedicated", {
+        zooKeeper: edited.node.findChild("ZooKeeper") as ZooKeeperEnsemble,
+        size: 1,
+        security: ClusterSecurity.open(),
+      });
     const { text, calls } = await stack.refusal({ hasMasters: false, finish });
     expect(text).toContain("lose the data of test/Masters");
     expect(calls.flat()).not.toContain("test/Nodes");
@@ -182,8 +204,8 @@ describeWithAws("the record of a stack with two clusters", (aws) => {
     );
   });
 
-  test("lets a destroy pass without consent, even after a refused edit", async () => {
-    await stack.write({ hasSecond: false, rename: only("Nodes") }).run("destroy", "-auto-approve");
+  test("lets a destroy without deletion protection pass without consent, even after a refused edit", async () => {
+    await stack.write({ hasSecond: false, rename: only("Nodes"), deletionProtection: false }).run("destroy", "-auto-approve");
     expect(await stack.terraform.resources()).toEqual([]);
   });
 });

@@ -1,5 +1,14 @@
 import { TerraformStack } from "cdktf";
-import { ClusterSecurity, MarathonService, MesosMasters, MesosMastersProps, Secret, ZooKeeperEnsemble } from "../../../../lib";
+import {
+  ClusterSecurity,
+  DefaultSetting,
+  MachineDefaults,
+  MarathonService,
+  MesosMasters,
+  MesosMastersProps,
+  Secret,
+  ZooKeeperEnsemble,
+} from "../../../../lib";
 import { newNetwork, newStack } from "../../../support/cluster";
 import { describeWithAws } from "../../../support/embedded-aws";
 import { DeployedStack } from "./deployed-stack";
@@ -8,6 +17,7 @@ const closed = (parameters: string, kmsKeyArn?: string) => ({ security: ClusterS
 
 function program(edit: Partial<MesosMastersProps>): TerraformStack {
   const stack = newStack();
+  new MachineDefaults(stack, "Defaults", { ignoreDefaults: [DefaultSetting.ACCESS] });
   const network = newNetwork(stack, { availabilityZones: ["eu-west-1a"] });
   const zooKeeper = new ZooKeeperEnsemble(stack, "ZooKeeper", { network, size: 1 });
   const masters = new MesosMasters(stack, "Masters", { zooKeeper, nodes: zooKeeper.nodes, ...closed("/old"), ...edit });
@@ -32,7 +42,7 @@ describeWithAws("the record of a hardened cluster", (aws) => {
   });
 
   test.each<[string, Partial<MesosMastersProps>]>([
-    ["the removal of security", { security: undefined }],
+    ["an open cluster", { security: ClusterSecurity.open() }],
     [
       "a new user of ZooKeeper",
       { zkAuthentication: { username: "new", password: Secret.fromParameter("/old/zookeeper/mesos") } },

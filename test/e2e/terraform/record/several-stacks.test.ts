@@ -2,7 +2,7 @@ import { AwsProvider } from "@cdktf/provider-aws/lib/provider";
 import { TerraformStack } from "cdktf";
 import {
   ClusterNetwork,
-  MachineAccess,
+  ClusterSecurity,
   MarathonService,
   MesosAgentPool,
   MesosMasters,
@@ -38,7 +38,11 @@ function networkProgram({ id, region = "eu-west-1", zones = "ab", privateIp, ...
 /** The masters are on existing hosts, in a stack without resources in AWS. */
 function mastersIn(stack: TerraformStack): MesosMasters {
   const nodes = newHosts(stack, [1]);
-  return new MesosMasters(stack, "Masters", { nodes, zooKeeper: new ZooKeeperEnsemble(stack, "ZooKeeper", { nodes }) });
+  return new MesosMasters(stack, "Masters", {
+    nodes,
+    zooKeeper: new ZooKeeperEnsemble(stack, "ZooKeeper", { nodes }),
+    security: ClusterSecurity.open(),
+  });
 }
 
 function hostsProgram({ id = "Marathon", frameworkName }: { id?: string; frameworkName?: string }): TerraformStack {
@@ -85,7 +89,7 @@ describeWithAws("the records of a cluster in several stacks", (aws) => {
         });
         const hosts = newStack("hosts", stack.node.root as never);
         const masters = mastersIn(hosts);
-        const pool = new MesosAgentPool(stack, id, { network: imported, masters, size, access: MachineAccess.systemsManager() });
+        const pool = new MesosAgentPool(stack, id, { network: imported, masters, size });
         if (hasVolumes === true) {
           const volumes = [{ id: "data", containerPath: "data", size: Size.gibibytes(1) }];
           new MesosReservation(hosts, "Database", { masters, agent: pool.nodes.fqdns[0], role: "db", volumes });

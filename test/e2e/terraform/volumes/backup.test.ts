@@ -1,4 +1,11 @@
-import { Duration, MachineImage, ZooKeeperEnsemble, ZooKeeperEnsembleProps } from "../../../../lib";
+import {
+  DefaultSetting,
+  Duration,
+  MachineDefaults,
+  MachineImage,
+  ZooKeeperEnsemble,
+  ZooKeeperEnsembleProps,
+} from "../../../../lib";
 import { newNetwork } from "../../../support/cluster";
 import { callEc2, describeWithAws } from "../../../support/embedded-aws";
 import { Project } from "../../../support/projects/project";
@@ -12,6 +19,7 @@ describeWithAws("a running ensemble", (aws) => {
 
   function write({ dataVolume, ...props }: Partial<ZooKeeperEnsembleProps>): void {
     const stack = project.synthesize((scope) => {
+      new MachineDefaults(scope, "Defaults", { ignoreDefaults: [DefaultSetting.ACCESS, DefaultSetting.BACKUP] });
       const network = newNetwork(scope, { availabilityZones: ["eu-west-1a"] });
       // The snapshot policy cannot have this tag.
       const tags = { "Cost Center": "4711" };

@@ -3,7 +3,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "fs";
 import { tmpdir } from "os";
 import { join } from "path";
 import { Construct } from "constructs";
-import { MachineAccess, MesosMasters, NodeGroup, NodePool, ZooKeeperEnsemble } from "../../../../lib";
+import { ClusterSecurity, DefaultSetting, MesosMasters, NodeGroup, NodePool, ZooKeeperEnsemble } from "../../../../lib";
 import { newNetwork, newStack, Synthesized } from "../../../support/cluster";
 import { describeWithAws } from "../../../support/embedded-aws";
 import { accepting } from "../../../support/steps/consent";
@@ -39,10 +39,15 @@ const words = (output: string) => output.replace(/\s+/g, " ");
 function cluster(when: "before" | "after"): object {
   const stack = newStack();
   const network = newNetwork(stack, { availabilityZones: ["eu-west-1a"] });
-  const nodes = new NodeGroup(stack, "Nodes", { network, size: 1, hostnamePrefix: "mesos" });
+  const nodes = new NodeGroup(stack, "Nodes", {
+    network,
+    size: 1,
+    hostnamePrefix: "mesos",
+    ignoreDefaults: [DefaultSetting.ACCESS],
+  });
   const zooKeeper = new ZooKeeperEnsemble(stack, "ZooKeeper", { nodes, initLimit: when === "before" ? 10 : 20 });
   if (when === "before") {
-    new MesosMasters(stack, "Masters", { nodes, zooKeeper });
+    new MesosMasters(stack, "Masters", { nodes, zooKeeper, security: ClusterSecurity.open() });
   }
   const instanceType = when === "before" ? "t3.medium" : "m5.large";
   new NodePool(new Construct(stack, "Cluster"), "Agents", {
@@ -50,7 +55,6 @@ function cluster(when: "before" | "after"): object {
     size: 2,
     securityGroupIds: [zooKeeper.connections.securityGroupId],
     instanceType,
-    access: MachineAccess.systemsManager(),
   });
   const { json } = Synthesized.of(stack);
   // Systems Manager cannot run steps here.

@@ -1,4 +1,4 @@
-import { ZooKeeperEnsemble } from "../../../../lib";
+import { DefaultSetting, ZooKeeperEnsemble } from "../../../../lib";
 import { newNetwork } from "../../../support/cluster";
 import { callEc2, describeWithAws } from "../../../support/embedded-aws";
 import { Project } from "../../../support/projects/project";
@@ -19,7 +19,7 @@ describeWithAws("an ensemble that has lost two of three volumes", (aws) => {
     terraform.write(
       project.synthesize((scope) => {
         const network = newNetwork(scope, { availabilityZones: ["eu-west-1a"] });
-        new ZooKeeperEnsemble(scope, "ZooKeeper", { network, hostnamePrefix: "zk" });
+        new ZooKeeperEnsemble(scope, "ZooKeeper", { network, hostnamePrefix: "zk", ignoreDefaults: [DefaultSetting.ACCESS] });
       }),
     );
     await terraform.apply();
