@@ -192,10 +192,6 @@ export class MachineSet {
     return this.options.image !== undefined;
   }
 
-  public get hasDataVolumes(): boolean {
-    return this.aws?.machines.some(({ volumes }) => volumes.size > 0) === true;
-  }
-
   /** The user's key for the machines' disks and secrets. */
   public get kmsKeyArn(): string | undefined {
     return this.options.kmsKeyArn;

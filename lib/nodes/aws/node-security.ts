@@ -87,8 +87,6 @@ export class NodeSecurityGroups {
     }
   }
 
-  public expectOutboundRules(): void {}
-
   public get groupIds(): string[] {
     return [...this.ids];
   }

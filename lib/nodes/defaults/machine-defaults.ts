@@ -47,7 +47,7 @@ export interface MachineDefaultsProps extends CommonMachineOptions {
   /**
    * ARN of the KMS key for root disks, data volumes, and the secrets of a hardened cluster. Existing disks and secrets keep their key.
    *
-   * `create-secrets` runs before the apply, so it needs an existing key with a literal ARN. If the same stack creates the key, give the
+   * The deployment creates the secrets first, so they need an existing key with a literal ARN. If the same stack creates the key, give the
    * secrets a different one in `kmsKeyArn` of `ClusterSecurity.closed()`.
    *
    * To change the key of existing secrets, store each secret of `list-secrets` again with its value, with `aws ssm put-parameter --overwrite
