@@ -1,5 +1,6 @@
 import { ConfigurationError } from "../core/errors";
 import { ClosedFramework, withClosedDefaults } from "../frameworks/closed-framework";
+import { orOpenCluster } from "../mesos/closed/open-choice";
 import { MarathonServiceProps } from "./marathon-props";
 
 /** Returns the properties of a Marathon. In a hardened cluster, its API requires TLS and authentication. */
@@ -18,14 +19,14 @@ export function closeMarathon(path: string, given: MarathonServiceProps, closed?
   if (httpPort !== undefined || disableHttp === false) {
     throw new ConfigurationError(path, {
       what: `${httpPort === undefined ? "options.disableHttp: false" : "httpPort"} is not allowed in a hardened cluster, whose Marathon accepts only HTTPS`,
-      fix: "remove it, and use httpsPort to choose the port",
+      fix: orOpenCluster("choose the port with httpsPort instead"),
     });
   }
   if (closed.sharesMachines && backupLocation?.startsWith("s3:") === true && !backupLocation.includes("access_key=")) {
     throw new ConfigurationError(path, {
       what: "options.backupLocation in S3 requires dedicated machines in a hardened cluster, because Marathon cannot use the role of shared ones",
       got: backupLocation,
-      fix: "set `size`, or use a file: location",
+      fix: orOpenCluster("set `size`, use a file: location"),
     });
   }
   const props = withClosedDefaults(given, closed);

@@ -3,6 +3,7 @@ import { ConfigurationError } from "../core/errors";
 import { FrameworkDeployment } from "../frameworks/framework-deployment";
 import { GRAPHITE_PORT, STATSD_PORT } from "../frameworks/framework-model";
 import { allowEgressTo, OutsideHost } from "../frameworks/outside-host";
+import { withOpenChoice } from "../mesos/closed/open-choice";
 import { ConnectionRule } from "../network/security-groups/connection-rule";
 import { Connections } from "../network/security-groups/connections";
 import { Port } from "../network/security-groups/port";
@@ -37,10 +38,19 @@ export function resolveSettings(
   given: MarathonServiceProps,
 ): ResolvedMarathon {
   const { path } = service.node;
-  const { nodes, closed } = deployment;
+  const { nodes, closed, cluster } = deployment;
   const { packages = MarathonPackages._fromInstaller(deployment.installer) } = given;
-  const props = withMarathonDefaults(path, given, deployment);
-  const model = resolveMarathon(path, { ...props, packages }, deployment.cluster);
+  const resolve = (asClosed: typeof closed) => {
+    const props = withMarathonDefaults(path, given, { closed: asClosed, cluster });
+    return { props, model: resolveMarathon(path, { ...props, packages }, cluster) };
+  };
+  const { props, model } =
+    closed === undefined
+      ? resolve(closed)
+      : withOpenChoice(
+          () => resolve(closed),
+          () => resolve(undefined),
+        );
 
   const { masters, allowedSecrets, readyForSecrets } = props;
   const hasPlugin = loadsPlugin(props, "RunSpecTaskProcessor");

@@ -31,7 +31,7 @@ export function mastersErrors({ acls, authentication }: SecurityModel, needsOper
   if (needsOperator && authentication.operator === undefined) {
     errors.push({
       what: "authentication.operator is required, because the health checks of machines with `access` must authenticate",
-      fix: "set it to a principal and a secret",
+      fix: "set it to a principal and a secret, or set ignoreDefaults: [DefaultSetting.ACCESS] on the machines",
     });
   }
   const unknown = aclPrincipals(acls?.acls ?? {}).filter((name) => !isUnresolved(name) && !principals.includes(name));

@@ -3,6 +3,7 @@ import { lastingPath } from "../core/lasting-path";
 import { FrameworkDeployment } from "../frameworks/framework-deployment";
 import { STATSD_PORT } from "../frameworks/framework-model";
 import { allowEgressTo } from "../frameworks/outside-host";
+import { withOpenChoice } from "../mesos/closed/open-choice";
 import { Connections } from "../network/security-groups/connections";
 import { Port } from "../network/security-groups/port";
 import { ReadinessProbe } from "../nodes/updates/readiness-probe";
@@ -41,8 +42,13 @@ export function resolveSettings(
   { nodes, closed, cluster }: FrameworkDeployment,
   given: MetronomeServiceProps,
 ): ResolvedMetronome {
-  const props = closed === undefined ? given : closeMetronome(service, nodes, given, closed);
-  return { props, model: resolveMetronome(service.node.path, props, cluster) };
+  const resolve = (props: MetronomeServiceProps) => ({ props, model: resolveMetronome(service.node.path, props, cluster) });
+  return closed === undefined
+    ? resolve(given)
+    : withOpenChoice(
+        () => resolve(closeMetronome(service, nodes, given, closed)),
+        () => resolve(given),
+      );
 }
 
 /** Connects the instances to each other, to operators, and to StatsD. */

@@ -6,6 +6,7 @@ import { Lazy, TerraformLocal, TerraformStack } from "../core/terraform";
 import { registerUnique } from "../core/unique-keys";
 import { Secret } from "../machine/secrets/secret";
 import { MesosMasters } from "../mesos";
+import { OPEN_CLUSTER } from "../mesos/closed/open-choice";
 import { checkSourceBlock } from "../network/cidr";
 import { checkHosts, ExistingHostsProps, hostOptions } from "../nodes/existing-hosts";
 import { accessManifest, asTemplates } from "../nodes/updates/operations-manifest";
@@ -76,6 +77,13 @@ export class ClusterMove extends Construct {
     const voters = ensemble === undefined ? [masters] : [ensemble, masters];
     const hostnames = from.flatMap(({ hosts }) => hosts.map(({ hostname }) => hostname));
     checkParts(this, voters, hostnames);
+    if (masters._security.closed !== undefined) {
+      throw new ConfigurationError(path, {
+        what: "masters must not be hardened during a move, because they would refuse the old hosts",
+        got: masters.node.path,
+        fix: `set \`${OPEN_CLUSTER}\` on them, and harden the cluster after the move`,
+      });
+    }
     agentCidrs?.forEach((block) => checkSourceBlock(path, "agentCidrs", block));
     const groups = from.map((hosts) => oldGroup(this, hosts));
     const files = Object.entries(secrets).map(([parameter, secret]) => fileOf(path, parameter, secret));

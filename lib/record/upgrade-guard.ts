@@ -16,6 +16,8 @@ export interface ChangedDefault {
   readonly effect: string;
   /** The code that keeps the earlier meaning. */
   readonly property: string;
+  /** Terraform expression that is true if the deployed construct is affected. @default - it always is */
+  readonly when?: string;
 }
 
 /** The changed defaults of one construct. */
@@ -121,13 +123,17 @@ export function refuseChangedDefaults(
   }
 
   const lines = changes.flatMap(({ owner, found }) =>
-    found.map(({ effect, property }) => `  - ${owner.node.path} would ${effect}. To prevent that, set:\n      ${property}`),
+    found.map(({ effect, property, when }) => {
+      const line = escapeTemplate(`\n  - ${owner.node.path} would ${effect}. To prevent that, set:\n      ${property}`);
+      return when === undefined ? line : `\n%{~ if ${when}}${line}\n%{~ endif}`;
+    }),
   );
+  const tests = changes.flatMap(({ found }) => found.map(({ when }) => when));
+  const isAffected = tests.includes(undefined) ? isUpgrade : `(${isUpgrade}) && anytrue([${tests.join(", ")}])`;
   const consents = [...new Set(changes.map(({ consent }) => consent))];
   const message = [
-    escapeTemplate(`[${stack.node.path}] This plan would apply defaults that changed in version ${version} (see CHANGELOG.md):`),
-    escapeTemplate(lines.join("\n")),
+    `${escapeTemplate(`[${stack.node.path}]`)} This plan would apply defaults that changed in version ${version} (see CHANGELOG.md):\n${lines.join("")}`,
     howToConsent(escapeTemplate(consents.join()), "the new defaults"),
   ];
-  return [{ condition: `\${!(${isUpgrade})}`, error_message: message.join("\n\n") }];
+  return [{ condition: `\${!(${isAffected})}`, error_message: message.join("\n\n") }];
 }

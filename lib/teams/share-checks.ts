@@ -134,7 +134,7 @@ function warningsOf({ marathon: { masters } }: MesosTeamProps): WarningDetails[]
   const open: WarningDetails = {
     id: "team-in-open-cluster",
     what: "the team's tasks can leave its share through the cluster's APIs, because the cluster is not closed",
-    fix: "set `security` of the masters to ClusterSecurity.closed(), and complete its steps",
+    fix: "harden it with all steps of ClusterSecurity.closed()",
   };
   const withoutLogs: WarningDetails = {
     id: "team-without-logs",

@@ -81,7 +81,7 @@ export function checkStaysClosed(path: string, { extraConfig, javaOpts }: ZooKee
       throw new ConfigurationError(path, {
         what: `${property} must not change who can use ZooKeeper in a hardened cluster`,
         got: key,
-        fix: "remove it, or replace `security` of the masters with `zkAuthentication`",
+        fix: "remove it",
       });
     }
   }

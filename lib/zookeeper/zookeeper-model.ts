@@ -174,7 +174,7 @@ export function checkSrvrEnabled(path: string, { fourLetterWords, installed }: Z
     throw new ConfigurationError(path, {
       what: "fourLetterWordWhitelist must contain srvr if the machines have `access`, because rolling updates check the quorum",
       got: fourLetterWords,
-      fix: "add srvr",
+      fix: "add srvr, or set ignoreDefaults: [DefaultSetting.ACCESS] on the machines",
     });
   }
 }

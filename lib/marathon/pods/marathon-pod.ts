@@ -1,6 +1,7 @@
 import { Construct } from "constructs";
 import { ConfigurationError } from "../../core/errors";
 import { Secret } from "../../machine/secrets/secret";
+import { orOpenCluster } from "../../mesos/closed/open-choice";
 import type { IMesosAgentPool } from "../../mesos/cluster";
 import { checkProperties } from "../../properties/check-properties";
 import { readJsonFile } from "../../settings/user-file";
@@ -84,7 +85,7 @@ export class MarathonPod extends Construct {
     if (api.isClosed) {
       throw new ConfigurationError(path, {
         what: "pods cannot run in a hardened cluster, because the token of their executor lets a task start containers as root",
-        fix: "use one MarathonApplication for each container",
+        fix: orOpenCluster("use one MarathonApplication for each container"),
       });
     }
     const { source } = filePartsOf(props);

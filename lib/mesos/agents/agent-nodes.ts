@@ -90,7 +90,7 @@ function checkScaling(path: string, props: MesosAgentPoolProps): void {
   if (masters._security.tls?._certificates._needsNames === true) {
     throw new ConfigurationError(path, {
       what: "scaling cannot be combined with MachineCertificates.fromParameters(), because the machines' names are unknown",
-      fix: "use MachineCertificates.fromAuthority() or ClusterSecurity.closed() for the masters, or a fixed pool",
+      fix: "use MachineCertificates.fromAuthority() for the masters, or a fixed pool",
     });
   }
 }

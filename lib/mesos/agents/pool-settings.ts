@@ -14,6 +14,7 @@ import { chooseWorkDir } from "../daemon/work-dir";
 import { withFiles } from "../files/with-files";
 import { mastersCanDrain } from "../operator-api/agent-draining";
 import { GuardedPort } from "../security/local-firewall";
+import { resolveDaemonWith } from "../security/security-model";
 import { withAgentDefaults } from "./agent-defaults";
 import { agentHardware } from "./agent-hardware";
 import { instanceStoreSettings } from "./disks/instance-store";
@@ -70,7 +71,6 @@ export function resolveSettings(pool: Construct, nodes: INodes, props: MesosAgen
     os: nodes.operatingSystem,
     zkUrl: masters.zkUrl,
     masterUrls: (masters._api?.hosts ?? []).map((fqdn) => `${masters._scheme}://${fqdn}:${masters.port}`),
-    security: masters._security,
     servers: guardedPorts,
     mastersDrain: mastersCanDrain(pool, masters, nodes),
     kept: resolveKept(path, nodes, props, ["javaOpts", "secretJavaOpts"]),
@@ -85,7 +85,10 @@ export function resolveSettings(pool: Construct, nodes: INodes, props: MesosAgen
       mountDisks.length === 0 ? props.resources : withMountDisks(path, mountDisks, hardware?.workVolume, props.resources),
     workDir: chooseWorkDir(pool, nodes, "/var/lib/mesos-agent", props.workDir),
   };
-  const resolve = (changes: LateChanges) => resolveAgents(path, context, { ...complete, ...changes });
+  const resolve = (changes: LateChanges) =>
+    resolveDaemonWith(path, masters._security, (security) =>
+      resolveAgents(path, { ...context, security }, { ...complete, ...changes }),
+    );
   const model = resolve({});
 
   if (!nodes.operatingSystem._isAdopted) {

@@ -8,6 +8,7 @@ import { MesosCredential } from "../security/mesos-credential";
 import { MesosTls } from "../security/mesos-tls";
 import type { SecuritySettings } from "../security/security-model";
 import { ClosedClusterOptions, ClosingStep } from "./cluster-security";
+import { orOpenCluster } from "./open-choice";
 
 /** The options of `ClusterSecurity.closed()` with their defaults. */
 export interface ClosedSettings extends ClosedClusterOptions {
@@ -39,7 +40,7 @@ export class ClosedCluster {
   public constructor(
     path: string,
     public readonly options: ClosedSettings,
-    private readonly given: SecuritySettings,
+    public readonly given: SecuritySettings,
   ) {
     this.isEnforced = options.step === undefined;
     this.clientsAuthenticate = options.step !== ClosingStep.ACCEPT;
@@ -132,14 +133,14 @@ export class ClosedCluster {
     const { tls, authentication = {} } = this.given;
     if (isUnresolved(this.options.kmsKeyArn)) {
       throw new ConfigurationError(path, {
-        what: "the KMS key of a hardened cluster's secrets must be a literal ARN, because create-secrets runs before the apply",
-        fix: `set \`security\` of the masters to ClusterSecurity.closed({ parameters: "${this.options.parameters}", kmsKeyArn }), with the ARN of an existing key`,
+        what: "the KMS key of a hardened cluster's secrets must be a literal ARN, because Terraform does not create the secrets",
+        fix: orOpenCluster("set `security: ClusterSecurity.closed({ kmsKeyArn })` with the ARN of an existing key"),
       });
     }
     if (tls !== undefined) {
       throw new ConfigurationError(path, {
-        what: "tls cannot be combined with security, which has its own certificates",
-        fix: `remove tls. To use your CA, store it as ${this.parameter("tls/authority")} and ${this.parameter("tls/authority-key")}`,
+        what: "tls is not allowed in a hardened cluster, which has its own certificates",
+        fix: `${orOpenCluster("remove tls")}. To harden with your CA, store it as ${this.parameter("tls/authority")} and ${this.parameter("tls/authority-key")}`,
       });
     }
     const open = (["frameworks", "http"] as const).find((name) => authentication[name] === false);
@@ -147,7 +148,7 @@ export class ClosedCluster {
       throw new ConfigurationError(path, {
         what: `authentication.${open} must be true in a hardened cluster`,
         got: false,
-        fix: "remove it",
+        fix: orOpenCluster("remove it"),
       });
     }
     const { agents, ...others } = this.credentials;
@@ -157,7 +158,7 @@ export class ClosedCluster {
       throw new ConfigurationError(path, {
         what: "authentication.agents must have its own principal and secret in a hardened cluster",
         got: agents.principal,
-        fix: "use a separate credential, or remove authentication.agents",
+        fix: orOpenCluster("use a separate credential, remove authentication.agents"),
       });
     }
   }

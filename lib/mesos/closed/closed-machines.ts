@@ -9,6 +9,7 @@ import { INodes } from "../../nodes/nodes";
 import { metadataFirewall } from "../security/local-firewall";
 import { ClosedCluster } from "./closed-cluster";
 import { ClusterSecrets } from "./cluster-secrets";
+import { orOpenCluster } from "./open-choice";
 
 /** The systemd of Ubuntu 22.04. Older systems have neither nftables nor a ZooKeeper with quorum authentication. */
 const SYSTEMD_SINCE = 249;
@@ -23,14 +24,14 @@ function checkClosedMachines(scope: Construct, nodes: INodes, { isEnforced }: Cl
     throw new ConfigurationError(path, {
       what: "nodes of a hardened cluster must be AWS machines of this library, which have their own roles and PTR records",
       got: node.path,
-      fix: "use a NodeGroup or a NodePool, or replace `security` of the masters with `authentication`, `tls`, and `acls`",
+      fix: orOpenCluster("use a NodeGroup or a NodePool"),
     });
   }
   if (operatingSystem._facts.systemdVersion < SYSTEMD_SINCE) {
     throw new ConfigurationError(path, {
       what: "operatingSystem of a hardened cluster must be Debian 12, or Ubuntu 22.04 or later",
       got: operatingSystem.toString(),
-      fix: "use one of these, or replace `security` of the masters with `authentication`, `tls`, and `acls`",
+      fix: orOpenCluster("use one of these"),
     });
   }
   // Clients reject wildcard certificates for a domain with one label.
@@ -38,7 +39,7 @@ function checkClosedMachines(scope: Construct, nodes: INodes, { isEnforced }: Cl
     throw new ConfigurationError(path, {
       what: "domainName of a hardened cluster's network must be a literal name with a dot, because certificates contain it",
       got: domainName,
-      fix: "use a name such as mesos.example.internal",
+      fix: orOpenCluster("use a name such as mesos.example.internal"),
     });
   }
   if (!isEnforced && access === undefined && scaling === undefined) {
@@ -80,7 +81,7 @@ function checkLiteralZones(path: string, { availabilityZones }: IClusterNetwork)
   if (isUnresolved(availabilityZones[0])) {
     throw new ConfigurationError(path, {
       what: "scaling in a hardened cluster needs literal availabilityZones, because the certificates contain their region",
-      fix: "write them out in the network, or use a fixed pool",
+      fix: orOpenCluster("write them out in the network, use a fixed pool"),
     });
   }
 }
@@ -107,12 +108,12 @@ function claimRole(scope: Construct, nodes: INodes, kind: "agents" | "services")
           ? {
               what: `a hardened cluster requires dedicated machines for agents, ${reason} through the machines' role`,
               got: nodes.node.path,
-              fix: "remove `nodes` from the pool, and set its `size`",
+              fix: orOpenCluster("give the pool a `size` in place of `nodes`"),
             }
           : {
               what: `a hardened cluster requires a separate instanceProfileName for agents, ${reason}`,
               got: role,
-              fix: "create a separate profile for the agents",
+              fix: orOpenCluster("create a separate profile for the agents"),
             },
       );
     }

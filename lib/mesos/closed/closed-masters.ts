@@ -13,10 +13,12 @@ import { SECRETS_UNIT } from "../../machine/secrets/secret-files";
 import { sandbox } from "../../machine/services/sandbox";
 import { INodes } from "../../nodes/nodes";
 import { IZooKeeperEnsemble } from "../../zookeeper/zookeeper-ensemble";
+import { chosenName } from "../masters/cluster-prefix";
 import { ClosedCluster } from "./closed-cluster";
-import { hideRoleFromServices, keepApartFromAgents } from "./closed-machines";
+import { hideRoleFromServices } from "./closed-machines";
 import { ClosingStep } from "./cluster-security";
-import { warnAboutSharedParameters } from "./shared-parameters";
+import { orOpenCluster, withOpenChoice } from "./open-choice";
+import { checkSharedParameters } from "./shared-parameters";
 
 /** Closes what the flags of masters do not cover: their machines, their ensemble, and their znodes. */
 export function secureEnsembleAndMachines(
@@ -26,7 +28,6 @@ export function secureEnsembleAndMachines(
   closed: ClosedCluster,
 ): void {
   const machines = new Set([nodes, zooKeeper._nodes ?? nodes]);
-  machines.forEach((each) => keepApartFromAgents(masters, each, closed));
 
   // Other stacks and other providers can be in other regions or accounts.
   const [provider, { parameters }] = [nodes._machines.network?.provider, closed.options];
@@ -35,10 +36,11 @@ export function secureEnsembleAndMachines(
     throw new ConfigurationError(masters.node.path, {
       what: `parameters of security must differ from those of ${holder}, or both clusters would have the same secrets`,
       got: parameters,
-      fix: "use a different prefix",
+      fix: orOpenCluster("choose a different prefix with `security: ClusterSecurity.closed({ parameters })`"),
     });
   }
-  warnAboutSharedParameters({ masters, parameters, provider });
+  const isChosen = closed.given.security?._options?.parameters !== undefined || chosenName(masters) !== undefined;
+  checkSharedParameters({ masters, parameters, provider }, isChosen);
 
   if (zooKeeper._authenticateMembers === undefined) {
     warn(
@@ -47,7 +49,11 @@ export function secureEnsembleAndMachines(
       "security cannot configure an imported ensemble; set quorumAuthentication in the app that defines it",
     );
   } else {
-    zooKeeper._authenticateMembers(closed.quorumAuthentication);
+    // The same ensemble passes its own checks in an open cluster.
+    withOpenChoice(
+      () => zooKeeper._authenticateMembers?.(closed.quorumAuthentication),
+      () => undefined,
+    );
   }
 
   if (closed.isEnforced) {

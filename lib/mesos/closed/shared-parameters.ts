@@ -3,19 +3,27 @@ import { checkLater } from "../../core/check-later";
 import { WarningDetails } from "../../core/warning-ids";
 import { providerFor } from "../../terraform/aws-provider";
 import { ClusterSecrets, SecretsLocation } from "./cluster-secrets";
+import { orOpenCluster } from "./open-choice";
 
 /** A hardened cluster stores nothing else below its prefix, so `/mesos` and `/mesos/staging` do not collide. */
 const FOLDERS = ["frameworks", "principals", "tls", "zookeeper"];
 
-/** Warns if a different hardened cluster of the app keeps its secrets in the same place. */
-export function warnAboutSharedParameters(cluster: SecretsLocation): void {
+/**
+ * Reports a different hardened cluster of the app that keeps its secrets in the same place. The same credentials can still mean different
+ * accounts, so a prefix of the user's choice gets only a warning.
+ */
+export function checkSharedParameters(cluster: SecretsLocation, isChosen: boolean): void {
   const all = ClusterSecrets.of(cluster.masters).locations;
   all.push(cluster);
-  checkLater(cluster.masters, () => ({
-    warnings: all
+  checkLater(cluster.masters, () => {
+    const overlaps = all
       .filter((other) => other !== cluster && storeOf(other) === storeOf(cluster))
-      .map((other) => overlap(cluster, other)),
-  }));
+      .flatMap((other) => overlap(cluster, other) ?? []);
+    const fix = "choose a prefix with `security: ClusterSecurity.closed({ parameters })`";
+    return isChosen
+      ? { warnings: overlaps }
+      : { errors: overlaps.map(({ what, got }) => ({ what, got, fix: orOpenCluster(fix) })) };
+  });
 }
 
 function overlap({ parameters: own }: SecretsLocation, { masters, parameters }: SecretsLocation): WarningDetails | undefined {

@@ -15,10 +15,13 @@ export class ClusterNames {
   public readonly byId = new Map<string, string>();
 }
 
+export function chosenName({ node: { scope, id } }: IConstruct): string | undefined {
+  return scope && ClusterNames.of(scope).byId.get(id);
+}
+
 /** The default prefix of a cluster's secrets and log groups, such as `/mesos/prod`. Deployed clusters store it. */
 export function clusterPrefix(masters: Construct, cluster: string | undefined): string {
-  const { scope = masters, id } = masters.node;
-  const given = ClusterNames.of(scope).byId.get(id) ?? cluster;
+  const given = chosenName(masters) ?? cluster;
   const name = given === undefined || given === "" || isUnresolved(given) ? lastingPath(masters) : given;
   return `/mesos/${name.replace(/[^\w.-]+/g, "-")}`;
 }

@@ -15,13 +15,14 @@ import { sticky } from "../../remote/management-host";
 import { SettingsCleanup } from "../../remote/settings-cleanup";
 import { resolveKept } from "../../settings/kept-settings";
 import { IZooKeeperEnsemble } from "../../zookeeper/zookeeper-ensemble";
+import { keepApartFromAgents } from "../closed/closed-machines";
 import { ClusterSecurity } from "../closed/cluster-security";
 import { IMesosMasters, MasterEndpoint } from "../cluster";
 import { mastersErrors, registerZkPath } from "../cluster-checks";
 import { chooseWorkDir } from "../daemon/work-dir";
 import { AgentRemoval } from "../operator-api/agent-removal";
 import { behindBarrier } from "../operator-api/cluster-barrier";
-import { resolveSecurity, SecurityModel } from "../security/security-model";
+import { resolveDaemonWith, resolveSecurity, SecurityModel } from "../security/security-model";
 import { protectZnode } from "../znode-assets";
 import { clusterPrefix } from "./cluster-prefix";
 import { MastersFacts } from "./masters-facts";
@@ -45,6 +46,11 @@ export function resolveSettings(
   const { path } = masters.node;
   const defaults = { parameters: clusterPrefix(masters, props.cluster), kmsKeyArn: nodes._machines.kmsKeyArn };
   const security = resolveSecurity(path, { ...props, security: props.security ?? ClusterSecurity.closed() }, defaults);
+  const { closed } = security;
+  if (closed !== undefined) {
+    // First, because unsuitable machines also cause less telling errors in the flags.
+    new Set([nodes, props.zooKeeper._nodes ?? nodes]).forEach((each) => keepApartFromAgents(masters, each, closed));
+  }
   const quorum = stagesIn(masters)?.groups[nodes.node.path]?.quorum ?? props.quorum;
 
   const context = {
@@ -52,11 +58,12 @@ export function resolveSettings(
     hostnames: nodes.hostnames,
     fqdns: nodes.fqdns,
     connectString: props.zooKeeper.connectString,
-    security,
     kept: resolveKept(path, nodes, props, ["javaOpts", "secretJavaOpts"]),
   };
   const workDir = chooseWorkDir(masters, nodes, "/var/lib/mesos-master", props.workDir);
-  const model = resolveMasters(path, context, { ...props, quorum, workDir });
+  const model = resolveDaemonWith(path, security, (each) =>
+    resolveMasters(path, { ...context, security: each }, { ...props, quorum, workDir }),
+  );
 
   return { model, security: withAuthorization(security, model, props) };
 }

@@ -8,6 +8,7 @@ import { INamedNodes } from "../../nodes/nodes";
 import { checkProperties } from "../../properties/check-properties";
 import { IZooKeeperEnsemble } from "../../zookeeper/zookeeper-ensemble";
 import { secureEnsembleAndMachines } from "../closed/closed-masters";
+import { refusePlansThatSkipSteps } from "../closed/hardening-guard";
 import { AgentPoolRegistry, IMesosMasters, MasterEndpoint } from "../cluster";
 import { checkMasterSettings } from "../daemon/daemon-settings";
 import { withFiles } from "../files/with-files";
@@ -116,6 +117,7 @@ export class MesosMasters extends Construct implements IMesosMasters {
     this._scheme = model.tls === undefined ? "http" : "https";
     refusePlansThatAbandonZnode(this, this.nodes, this.zooKeeper, model);
     refusePlansThatSwapSecrets(this, this.nodes, security);
+    refusePlansThatSkipSteps(this, this.nodes);
     warnAboutSettings(this, this.nodes, model);
 
     this.connections = createSecurityGroup(this, this.nodes, "Mesos masters", props.securityGroupId);

@@ -4,6 +4,7 @@ import { FrameworkRoles } from "../acls/framework-roles";
 import { MastersAcls } from "../acls/registration";
 import { ClosedCluster, ClosedSettings } from "../closed/closed-cluster";
 import { ClosedClusterOptions } from "../closed/cluster-security";
+import { withOpenChoice } from "../closed/open-choice";
 import type { MesosMastersProps } from "../masters/mesos-masters-props";
 import { ClusterAuthentication } from "./mesos-authentication";
 import { MesosTls } from "./mesos-tls";
@@ -61,6 +62,22 @@ function withSecurityDefaults(path: string, options: ClosedClusterOptions, defau
     });
   }
   return { ...options, parameters, kmsKeyArn };
+}
+
+/** Resolves the model of a daemon. If hardening causes an error, it names the way out. */
+export function resolveDaemonWith<Model>(
+  path: string,
+  security: SecurityModel,
+  resolve: (security: SecurityModel) => Model,
+): Model {
+  const { closed } = security;
+  const asOpen = (given: SecuritySettings) => resolve(resolveSecurity(path, { ...given, security: undefined }));
+  return closed === undefined
+    ? resolve(security)
+    : withOpenChoice(
+        () => resolve(security),
+        () => asOpen(closed.given),
+      );
 }
 
 /** How agents and frameworks find the leading master. In a hardened cluster, only masters have the password. */

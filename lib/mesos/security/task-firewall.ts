@@ -109,12 +109,12 @@ function userGaps(
     ...warningIf(
       flags.authenticateHttpExecutors === true,
       "firewall-gap-executor-token",
-      `tasks that start a container as root with their executor's token; ${isOnExistingHosts ? "move the cluster to machines of this library, and " : ""}set \`security\` on the masters`,
+      `tasks that start a container as root with their executor's token; ${isOnExistingHosts ? "move the cluster to machines of this library, and " : ""}harden the cluster`,
     ),
     ...warningIf(
       flags.authenticateHttpReadwrite !== true,
       "firewall-gap-agent-api",
-      `tasks that start a container as root through their agent's API; set ${isOnExistingHosts ? "`authentication` with `http`" : "`security`"} on the masters`,
+      `tasks that start a container as root through their agent's API; ${isOnExistingHosts ? "set `authentication` with `http` on the masters" : "harden the cluster"}`,
     ),
   ];
 }

@@ -3,6 +3,7 @@ import { checkLater } from "../../core/check-later";
 import { ConfigurationError } from "../../core/errors";
 import { ReadOnlyApi } from "../../marathon/read-only-api";
 import { hideRoleFromServices, keepApartFromAgents } from "../../mesos/closed/closed-machines";
+import { orOpenCluster } from "../../mesos/closed/open-choice";
 import { INodes } from "../../nodes/nodes";
 import { TraefikDiscoveryProps } from "../traefik-props";
 
@@ -15,7 +16,7 @@ export function closeTraefik(scope: Construct, nodes: INodes, props: TraefikDisc
       throw new ConfigurationError(scope.node.path, {
         what: "marathon must not be imported in a hardened cluster, because Traefik needs a read-only API on its machines",
         got: node.path,
-        fix: "create TraefikDiscovery in the app that defines Marathon",
+        fix: orOpenCluster("create TraefikDiscovery in the app that defines Marathon"),
       });
     }
     return undefined;
@@ -24,13 +25,13 @@ export function closeTraefik(scope: Construct, nodes: INodes, props: TraefikDisc
   if (given !== undefined) {
     throw new ConfigurationError(scope.node.path, {
       what: `${given} is not allowed in a hardened cluster, which connects Traefik to a read-only API of Marathon`,
-      fix: "remove it",
+      fix: orOpenCluster("remove it"),
     });
   }
   const besideMetronome = {
     what: "nodes must not run Metronome in a hardened cluster, because it has no authentication and Traefik could start jobs",
     got: nodes.node.path,
-    fix: "remove `nodes` to give Traefik dedicated machines",
+    fix: orOpenCluster("remove `nodes` to give Traefik dedicated machines"),
   };
   checkLater(scope, () => ({ errors: closed.metronomeNodes.has(nodes.node.path) ? [besideMetronome] : [] }));
   keepApartFromAgents(scope, nodes, closed);

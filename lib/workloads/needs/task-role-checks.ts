@@ -123,6 +123,6 @@ export function exposureWarning({ masters }: TaskNeeds, pool: IMesosAgentPool): 
   return {
     id: "task-role-exposed",
     what: `tasks in the machine's network on the pool ${pool.node.path} can use the machine's role, and through it each task role of that pool`,
-    fix: "set `security` on the masters, or set taskMetadata of the pool to TaskMetadata.BLOCKED",
+    fix: "harden the cluster, or set taskMetadata of the pool to TaskMetadata.BLOCKED",
   };
 }

@@ -5,6 +5,7 @@ import { WarningDetails, withId } from "../../core/warning-ids";
 import { isUnresolved } from "../../machine/unresolved";
 import { hasInstanceStore, STORE_ATTRIBUTE } from "../../mesos/agents/disks/instance-store";
 import { isDedicated } from "../../mesos/agents/offers/pool-selector";
+import { orOpenCluster } from "../../mesos/closed/open-choice";
 import { IMesosMasters } from "../../mesos/cluster";
 import { canRunTasks } from "../../mesos/security/task-user";
 import { ANY_EC2_NAME } from "../../nodes/auto-scaling/possible-names";
@@ -189,25 +190,27 @@ function stuckUpdate(
 
 /** The masters would fail every task, and the framework would try again forever. */
 export function refusedUser(
-  { _security: { acls, taskUser } }: IMesosMasters,
+  { _security: { acls, taskUser, closed } }: IMesosMasters,
   property: string,
   given?: string,
   principal?: string,
 ): ErrorDetails | undefined {
   const user = given ?? taskUser ?? "root";
   const isKnown = acls !== undefined && !isUnresolved(JSON.stringify([acls.acls.runTasks, user, principal]));
-  return !isKnown || canRunTasks(acls.acls, principal, user)
-    ? undefined
-    : {
-        what: `${property} must be a user that the ACLs of the masters allow`,
-        got: user,
-        fix:
-          user !== "root"
-            ? "allow it in acls.runTasks"
-            : taskUser === undefined
-              ? "set `taskUser` on the masters, or use a different user"
-              : "remove it, because `taskUser` refuses root",
-      };
+  if (!isKnown || canRunTasks(acls.acls, principal, user)) {
+    return undefined;
+  }
+  const fix =
+    user !== "root"
+      ? "allow it in acls.runTasks"
+      : taskUser === undefined
+        ? "set `taskUser` on the masters, or use a different user"
+        : "remove it, because `taskUser` refuses root";
+  return {
+    what: `${property} must be a user that the ACLs of the masters allow`,
+    got: user,
+    fix: closed?.isEnforced === true ? orOpenCluster(fix) : fix,
+  };
 }
 
 /** Other tools can create users, so this is no error. */

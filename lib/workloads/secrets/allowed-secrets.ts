@@ -1,6 +1,7 @@
 import { ConfigurationError } from "../../core/errors";
 import { KMS_KEY_ARN, SecretReference } from "../../machine/secrets/secret";
 import { isUnresolved } from "../../machine/unresolved";
+import { orOpenCluster } from "../../mesos/closed/open-choice";
 import { checkValue } from "../../settings/check-value";
 import { literal, text } from "../../settings/value-types";
 
@@ -70,7 +71,7 @@ export function resolveAllowedSecrets(
     throw new ConfigurationError(path, {
       what: `${property}.parameterPaths must not overlap ${reserved}, which has the hardened cluster's passwords and the key of its CA`,
       got: overlapping,
-      fix: "keep the secrets of applications below a separate path, such as /apps",
+      fix: orOpenCluster("keep the secrets of applications below a separate path, such as /apps"),
     });
   }
   return [undefined, ...kmsKeyArns].flatMap((kmsKeyArn) => [

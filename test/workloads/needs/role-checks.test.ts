@@ -94,7 +94,7 @@ test("names each pool that cannot protect a role", () => {
   ]);
   expect(warnings).toEqual([
     "tasks in the machine's network on the pool test/Exposed can use the machine's role, and through it each task role of that pool; " +
-      "set `security` on the masters, or set taskMetadata of the pool to TaskMetadata.BLOCKED [ack: task-role-exposed]",
+      "harden the cluster, or set taskMetadata of the pool to TaskMetadata.BLOCKED [ack: task-role-exposed]",
   ]);
 });
 
