@@ -1,5 +1,6 @@
 import { TerraformStack } from "cdktf";
 import {
+  ClusterSecurity,
   MachineImage,
   MesosMasters,
   MesosPackages,
@@ -9,7 +10,7 @@ import {
   ZooKeeperPackages,
 } from "../../../lib";
 import { renderCloudConfig } from "../../../lib/cloud-init/render";
-import { newNetwork, newStack } from "../../support/cluster";
+import { newNetwork } from "../../support/cluster";
 import { KEY } from "../../support/keys/signing-key";
 import {
   Bench,
@@ -23,6 +24,7 @@ import {
 import { IMPATIENT, secondsSlept } from "../../support/machine/impatient";
 import { plannedVpc } from "../../support/plan/planned-vpc";
 import { machineOf } from "../../support/stacks/one-machine";
+import { benchStack } from "./bench-stack";
 import { mirror } from "./software/mirror";
 
 interface Mistake {
@@ -106,7 +108,7 @@ function cluster(
   vendor: VendorRepository,
   { format, version = "1.11.0", uri = vendor.uri, publicKey = vendor.publicKey }: Mistake,
 ): TerraformStack {
-  const stack = newStack();
+  const stack = benchStack();
   const network = newNetwork(stack);
   const isApt = format === "apt";
   const repository = mirror({ uri, publicKey }, format);
@@ -118,7 +120,7 @@ function cluster(
     packages: isApt ? undefined : ZooKeeperPackages.mesosphere({ repository }),
   });
   const packages = MesosPackages.mesosphere({ version, repository });
-  new MesosMasters(stack, "Masters", { nodes, zooKeeper, packages, cluster: "failing" });
+  new MesosMasters(stack, "Masters", { nodes, zooKeeper, packages, cluster: "failing", security: ClusterSecurity.open() });
   return stack;
 }
 

@@ -1,5 +1,6 @@
 import { TerraformStack } from "cdktf";
 import {
+  ClusterSecurity,
   CniNetwork,
   DockerEngine,
   Duration,
@@ -16,7 +17,8 @@ import {
   Size,
   ZooKeeperEnsemble,
 } from "../../../lib";
-import { newNetwork, newStack } from "../../support/cluster";
+import { newNetwork } from "../../support/cluster";
+import { benchStack } from "../machines/bench-stack";
 
 export const HOSTNAME = "node-1";
 
@@ -39,7 +41,7 @@ export interface Surroundings {
 
 /** ZooKeeper, a master, and an agent with Docker, on one machine. Their timeouts are long, because emulation is slow. */
 export function oneMachineStack(settings: Settings, { operatingSystem, repository, access }: Surroundings): TerraformStack {
-  const stack = newStack();
+  const stack = benchStack();
   const network = newNetwork(stack, { availabilityZones: ["eu-west-1a"] });
   const image = MachineImage.ami("ami-1");
   const nodes = new NodeGroup(stack, "Nodes", {
@@ -64,6 +66,7 @@ export function oneMachineStack(settings: Settings, { operatingSystem, repositor
     zooKeeper,
     packages,
     flags: { zkSessionTimeout, agentPingTimeout: Duration.minutes(2), registryStoreTimeout: Duration.minutes(2) },
+    security: ClusterSecurity.open(),
   });
   new MesosAgentPool(stack, "Agents", {
     nodes,

@@ -4,6 +4,8 @@ import { Construct } from "constructs";
 import { installPostgres } from "../../../../examples/database/postgres";
 import {
   ClusterNetwork,
+  ClusterSecurity,
+  DefaultSetting,
   Duration,
   FormerPaths,
   MachineDefaults,
@@ -75,6 +77,7 @@ export const refactoredStack =
     new MachineDefaults(scope, "Defaults", {
       operatingSystem: OperatingSystem.DEBIAN_12,
       image: MachineImage.ami("ami-1"),
+      ignoreDefaults: [DefaultSetting.ACCESS],
       access,
     });
     const { keyName } = new KeyPair(stack, "Operator", { keyName: "operator", publicKey });
@@ -83,7 +86,13 @@ export const refactoredStack =
     const packages = MesosPackages.clusterd({ repository: mirror(vendor) });
     const nodes = new NodeGroup(scope, "Node", { network, size: 1, ...ssh });
     const zooKeeper = new ZooKeeperEnsemble(scope, "ZooKeeper", { nodes, heapSize: Size.mebibytes(128) });
-    const masters = new MesosMasters(scope, "Masters", { nodes, zooKeeper, packages });
+    const masters = new MesosMasters(scope, "Masters", {
+      nodes,
+      zooKeeper,
+      packages,
+      security: ClusterSecurity.open(),
+      deletionProtection: false,
+    });
     // The bench's disks are much smaller than the stack says.
     const resources = MesosResources.of([MesosResource.scalar("disk", 10_000)]);
     installPostgres(scope, new MesosAgentPool(scope, "Agents", { masters, packages, resources, ...ssh }), 15);

@@ -5,7 +5,6 @@ import { TerraformStack } from "cdktf";
 import { addPostgresWithClient, installPostgres, POSTGRES_PORT } from "../../../../examples/database/postgres";
 import {
   ClusterSecurity,
-  MachineDefaults,
   MachineImage,
   MarathonService,
   MesosAgentPool,
@@ -20,9 +19,10 @@ import {
   TraefikDiscovery,
   ZooKeeperEnsemble,
 } from "../../../../lib";
-import { newNetwork, newStack } from "../../../support/cluster";
+import { newNetwork } from "../../../support/cluster";
 import { debianImage, once, scriptText } from "../../../support/machine/base";
 import { INTERNET } from "../../../support/machine/internet";
+import { benchStack } from "../bench-stack";
 import { Sources } from "../platform/real-platform-stack";
 import { SshAccess } from "../running-cluster";
 import { mirror } from "../software/mirror";
@@ -45,13 +45,15 @@ export async function addPostgresPackages(folder: string): Promise<void> {
 export const databaseStack =
   ({ vendor, dcosInstallerUrl, traefik: download }: Sources) =>
   ({ rack }: Settings, { publicKey, access }: SshAccess): TerraformStack => {
-    const stack = newStack("mesos");
+    const stack = benchStack(
+      {
+        operatingSystem: OperatingSystem.DEBIAN_12,
+        image: MachineImage.ami("ami-1"),
+        access,
+      },
+      "mesos",
+    );
     const network = newNetwork(stack);
-    new MachineDefaults(stack, "Defaults", {
-      operatingSystem: OperatingSystem.DEBIAN_12,
-      image: MachineImage.ami("ami-1"),
-      access,
-    });
     const { keyName } = new KeyPair(stack, "Operator", { keyName: "operator", publicKey });
     const operator = [`${INTERNET.operator}/32`];
     const ssh = { keyName, sshCidrs: operator };

@@ -36,23 +36,11 @@ export const EXPIRED_KEY: Fault = {
   },
 };
 
-export const NO_GENERATED_SECRETS: Fault = {
-  cause({ project }) {
-    const query = ["--path=/my-cluster", "--recursive", "--query=Parameters[].Name", "--output=json"];
-    const names: string[] = JSON.parse(project.aws("ssm", "get-parameters-by-path", ...query));
-    names.forEach((name) => project.aws("ssm", "delete-parameter", "--name", name));
-  },
-  early: /do not exist: \/my-cluster\/.* create-secrets/,
-  onMachine: () => /stopped while fetching the secrets.* \/my-cluster\/.*ParameterNotFound.* create-secrets/,
-  // The machines exist by now, but none of them has a CA.
-  fix: (user) => user.createSecrets("--new-authority"),
-};
-
 export const NO_JENKINS_PASSWORD: Fault = {
   cause: ({ project }) => project.aws("ssm", "delete-parameter", "--name", JENKINS_PASSWORD),
   early: new RegExp(`${JENKINS_PASSWORD}.* does not exist.* put-parameter`),
   onMachine: () => new RegExp(`stopped while fetching the secrets.* ${JENKINS_PASSWORD}.*ParameterNotFound.* Create the secret`),
-  fix: (user) => user.createSecrets(),
+  fix: (user) => user.createJenkinsPassword(),
 };
 
 /** A download that has left its address. The user has a copy, and names it in the program. */

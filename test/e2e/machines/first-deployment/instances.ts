@@ -17,6 +17,8 @@ export interface Surroundings {
   /** The AWS that the machines reach. It checks their roles. */
   readonly awsOfMachines: FakeAws;
   readonly vendors: VendorServers;
+  /** Reads the values that the machines find in the Parameter Store. */
+  readonly parameters: () => Record<string, string>;
   /** The layers of the machines' image. */
   readonly image: string;
   /** The file with the certificate and the key of AWS. */
@@ -27,11 +29,9 @@ export interface Surroundings {
 export class Instances {
   public bench?: Bench;
 
-  /** The values that the machines find in the Parameter Store. */
-  public parameters: Record<string, string> = {};
-
   private readonly byId = new Map<string, Machine>();
   private created: readonly RunningMachine[] = [];
+  private parameters?: Record<string, string>;
 
   public constructor(private readonly around: Surroundings) {}
 
@@ -42,6 +42,7 @@ export class Instances {
   /** Follows Terraform's state until the apply has ended. */
   public async follow<Result>(terraform: Terraform, apply: Promise<Result>): Promise<Result> {
     const ended = apply.then(() => true);
+    this.parameters = undefined;
     for (let seen = "", hasEnded = false; !hasEnded;) {
       hasEnded = await Promise.race([ended, setTimeout(1000, false)]);
       // Terraform can be in the middle of writing the file.
@@ -62,6 +63,8 @@ export class Instances {
     if (instances.some(({ values }) => !this.created.some(({ privateIp }) => privateIp === values.private_ip))) {
       this.created = aws.machines();
     }
+    // Instances wait for the step that creates their secrets.
+    this.parameters ??= this.around.parameters();
     await awsOfMachines.setUp({ parameters: this.parameters, instances: appliedRoles(state), s3: { endpoint: aws.endpoint } });
     const { records, machines, ...network } = appliedVpc(state, this.created);
     const vendors = VENDOR_HOSTS.map((name) => ({ name, type: "A", values: [INTERNET.webServer] }));

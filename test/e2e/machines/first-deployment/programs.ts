@@ -22,7 +22,7 @@ const network = new mesos.ClusterNetwork(stack, "Network", {
 const nodes = new mesos.NodeGroup(stack, "Nodes", { network, size: 3, hostnamePrefix: "mesos" });
 
 const zooKeeper = new mesos.ZooKeeperEnsemble(stack, "ZooKeeper", { nodes });
-const masters = new mesos.MesosMasters(stack, "Masters", { nodes, zooKeeper, cluster: "my-cluster" });
+const masters = new mesos.MesosMasters(stack, "Masters", { nodes, zooKeeper, cluster: "my-cluster", security: mesos.ClusterSecurity.open() });
 new mesos.MesosAgentPool(stack, "Agents", { nodes, masters, resources: mesos.MesosResources.parse("mem:1024") });
 
 const marathon = new mesos.MarathonService(stack, "Marathon", { masters });
@@ -32,14 +32,8 @@ new mesos.MarathonApplication(stack, "Hello", { marathon, id: "/hello", cmd });
 app.synth();
 `;
 
-/** The same with generated secrets. Its agents need a dedicated machine. */
-export const CLOSED = SMALLEST.replace(
-  'cluster: "my-cluster"',
-  'cluster: "my-cluster", security: mesos.ClusterSecurity.closed({ parameters: "/my-cluster" })',
-).replace('"Agents", { nodes,', '"Agents", { size: 1,');
-
 /** A hardened cluster with all seven constructs. Its agents, Traefik, and Jenkins have dedicated machines. */
-export const ALL_SEVEN = CLOSED.replace(
+export const ALL_SEVEN = SMALLEST.replace(", security: mesos.ClusterSecurity.open()", "").replace(
   /^new mesos.MesosAgentPool[^]*/m,
   `new mesos.MesosAgentPool(stack, "Agents", { masters, size: 2 });
 const heapSize = mesos.Size.mebibytes(256);

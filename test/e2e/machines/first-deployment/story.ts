@@ -28,7 +28,7 @@ export function describeStory(name: string, { stack, program, fault: faultOf, fa
 
       beforeAll(async () => {
         [user, fault] = [await User.start(program), faultOf()];
-        await user.createSecrets();
+        user.createJenkinsPassword();
         fault.cause(user);
       });
       afterAll(() => user?.stop());

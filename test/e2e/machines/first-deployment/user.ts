@@ -1,6 +1,7 @@
 import { copyFileSync, readFileSync, renameSync, writeFileSync } from "fs";
 import { join } from "path";
 import { EARLY_CHECK_PROGRAM, EARLY_CHECK_VARIABLE } from "../../../../lib/contracts/stack/early-check";
+import { SECRETS_PROGRAM } from "../../../../lib/contracts/stack/secrets-step";
 import { condaPackage } from "../../../../scripts/embedded-aws/conda";
 import { EmbeddedAws } from "../../../../scripts/embedded-aws/embedded-aws";
 import { installFake } from "../../../fakes/fake-programs";
@@ -12,7 +13,7 @@ import { VendorKey } from "../../../fakes/vendors/vendor-key";
 import { VendorServers } from "../../../fakes/vendors/vendor-servers";
 import { newCertificate } from "../../../support/keys/certificate";
 import { Bench, buildPackagesLayer } from "../../../support/machine";
-import { bundledEarlyCheck } from "../../../support/package/bundled-command";
+import { bundledEarlyCheck, bundledStep } from "../../../support/package/bundled-command";
 import { Project } from "../../../support/projects/project";
 import { synthesizeIn } from "../../../support/snippets/run";
 import { Terraform } from "../../../support/terraform/terraform";
@@ -42,16 +43,16 @@ export class User {
   public readonly key = new VendorKey();
   public readonly vendors: VendorServers;
   public readonly terraform: Terraform;
+  public readonly instances: Instances;
 
   private readonly fakes = new FakeDownloads();
-  private readonly instances: Instances;
   private readonly directory = join(this.project.folder, "cdktf.out/stacks", STACK_NAME);
   private stopRunCommand?: () => void;
 
   /** @param program the text of `main.ts`, which a test can edit */
   private constructor(
     public program: string,
-    private readonly aws: EmbeddedAws,
+    public readonly aws: EmbeddedAws,
     private readonly awsOfMachines: FakeAws,
     packages: string,
   ) {
@@ -63,8 +64,16 @@ export class User {
     writeFileSync(certificate, authority.certificate + authority.privateKey, { mode: 0o600 });
     this.vendors = new VendorServers(authority);
     serveWorkingSoftware(this.vendors, this.key, this.fakes);
-    this.instances = new Instances({ aws, awsOfMachines, vendors: this.vendors, image: `${image}:${packages}`, certificate });
+    this.instances = new Instances({
+      aws,
+      awsOfMachines,
+      vendors: this.vendors,
+      parameters: () => this.parameters(),
+      image: `${image}:${packages}`,
+      certificate,
+    });
     this.terraform = new Terraform(this.directory, aws);
+    this.terraform.secretsProgram = bundledStep(SECRETS_PROGRAM);
   }
 
   private async connect(): Promise<void> {
@@ -109,8 +118,6 @@ esac
   /** Like `cdktn deploy`. */
   public async deploy({ earlyCheck = "on", flags = [] as string[] } = {}): Promise<Deployment> {
     this.synthesize();
-    const query = ["--path=/", "--recursive", "--with-decryption", "--query=Parameters[].[Name,Value]", "--output=json"];
-    this.instances.parameters = Object.fromEntries(JSON.parse(this.project.aws("ssm", "get-parameters-by-path", ...query)));
     this.terraform.variables[EARLY_CHECK_VARIABLE] = earlyCheck;
     const { status, output, errors } = await this.instances.follow(
       this.terraform,
@@ -119,12 +126,14 @@ esac
     return { status, progress: output, error: errors.replace(/\s+/g, " ") };
   }
 
-  /** Creates all secrets that the program names. */
-  public async createSecrets(...options: string[]): Promise<void> {
-    this.synthesize();
-    if (this.program.includes("ClusterSecurity")) {
-      expect(await this.run("create-secrets", ...options)).toMatchObject({ status: 0 });
-    }
+  /** All values in the account's Parameter Store, by name. */
+  public parameters(): Record<string, string> {
+    const query = ["--path=/", "--recursive", "--with-decryption", "--query=Parameters[].[Name,Value]", "--output=json"];
+    return Object.fromEntries(JSON.parse(this.project.aws("ssm", "get-parameters-by-path", ...query)));
+  }
+
+  /** The deployment creates only the secrets that the library generates. */
+  public createJenkinsPassword(): void {
     this.project.aws("ssm", "put-parameter", "--overwrite", "--type=SecureString", "--name", JENKINS_PASSWORD, "--value=secret");
   }
 

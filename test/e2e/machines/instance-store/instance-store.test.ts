@@ -18,7 +18,13 @@ function newPool(vendor: VendorRepository, instanceStore: boolean) {
   const operatingSystem = OperatingSystem.DEBIAN_12;
   const { stack, masters } = oneMachine(operatingSystem, MesosPackages.clusterd({ repository: mirror(vendor) }));
   const machines = { operatingSystem, image: MachineImage.ami("ami-1"), instanceType: "m6id.12xlarge" };
-  const pool = new MesosAgentPool(stack, "Batch", { masters, ...machines, instanceStore, docker: DockerEngine.installed() });
+  const pool = new MesosAgentPool(stack, "Batch", {
+    masters,
+    ...machines,
+    instanceStore,
+    zoneAware: false,
+    docker: DockerEngine.installed(),
+  });
   return { stack, pool };
 }
 

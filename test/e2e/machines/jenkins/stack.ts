@@ -10,7 +10,6 @@ import {
   JenkinsPlugins,
   JenkinsTls,
   MachineContent,
-  MachineDefaults,
   MachineImage,
   MesosAgentPool,
   MesosMasters,
@@ -22,9 +21,10 @@ import {
   ZooKeeperEnsemble,
 } from "../../../../lib";
 import { FakeDownloads } from "../../../fakes/vendors/fake-downloads";
-import { newNetwork, newStack } from "../../../support/cluster";
+import { newNetwork } from "../../../support/cluster";
 import { VendorRepository } from "../../../support/machine";
 import { INTERNET } from "../../../support/machine/internet";
+import { benchStack } from "../bench-stack";
 import { SshAccess } from "../running-cluster";
 import { mirror } from "../software/mirror";
 
@@ -59,20 +59,22 @@ export function realJenkins(fakes: FakeDownloads, folder = process.env.JENKINS_F
 export const jenkinsStack =
   (isClosed: boolean, vendor: VendorRepository, files: ReturnType<typeof realJenkins>) =>
   (_: unknown, { publicKey, access }: SshAccess): TerraformStack => {
-    const stack = newStack("mesos");
+    const stack = benchStack(
+      {
+        operatingSystem: OperatingSystem.DEBIAN_12,
+        image: MachineImage.ami("ami-1"),
+        access,
+      },
+      "mesos",
+    );
     const network = newNetwork(stack);
     const { keyName } = new KeyPair(stack, "Operator", { keyName: "operator", publicKey });
     const ssh = { keyName, sshCidrs: [`${INTERNET.operator}/32`] };
-    new MachineDefaults(stack, "Defaults", {
-      operatingSystem: OperatingSystem.DEBIAN_12,
-      image: MachineImage.ami("ami-1"),
-      access,
-    });
     const repository = mirror(vendor);
     const packages = MesosPackages.clusterd({ repository });
     const nodes = new NodeGroup(stack, "Node", { network, size: isClosed ? 3 : 1, ...ssh });
     const zooKeeper = new ZooKeeperEnsemble(stack, "ZooKeeper", { nodes, heapSize: Size.mebibytes(128) });
-    const security = isClosed ? ClusterSecurity.closed({ parameters: "/c" }) : undefined;
+    const security = isClosed ? ClusterSecurity.closed({ parameters: "/c" }) : ClusterSecurity.open();
     const masters = new MesosMasters(stack, "Masters", { nodes, zooKeeper, packages, security });
     new MesosAgentPool(stack, "Agents", { masters, packages, size: isClosed ? 2 : 1, ...ssh });
     const forTeam = { tls: JenkinsTls.fromCluster(), url: TEAM_URL, configurationAsCode: [join(__dirname, "team.yaml")] };

@@ -62,6 +62,7 @@ const masters = new mesos.MesosMasters(stack, "Masters", {
   nodes,
   zooKeeper,
   packages,
+  security: mesos.ClusterSecurity.open(),
   authentication: { agents: { principal: "agent", secret: Secret.fromParameter("/moved/agent") }, http: false },
 });
 const agents = new mesos.MesosAgentPool(stack, "Agents", { masters, size: ${NEW_AGENTS.length}, ...ssh });
@@ -72,6 +73,7 @@ const marathon = new mesos.MarathonService(stack, "Marathon", {
   authentication: { principal: "marathon", secret: Secret.fromParameter("/moved/marathon") },
   httpCredentials: { user: "admin", password: Secret.fromParameter("/moved/admin") },
   options: { mesosRole: "services" },
+  resilientApplications: false,
 });
 zooKeeper.connections.allowFromCidr("10.20.0.74/31", mesos.Port.tcp(2181), "the client of the test");
 agents.connections.allowFromCidr("10.20.0.74/31", mesos.Port.tcp(${SHOP_PORT}), "the client of the test");

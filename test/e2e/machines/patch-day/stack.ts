@@ -4,7 +4,6 @@ import { TerraformStack } from "cdktf";
 import {
   ClusterSecurity,
   Duration,
-  MachineDefaults,
   MachineImage,
   MarathonApplication,
   MarathonApplicationProps,
@@ -24,9 +23,10 @@ import {
   ZooKeeperEnsembleProps,
 } from "../../../../lib";
 import { daemonScript } from "../../../fakes/vendors/fake-downloads";
-import { newNetwork, newStack } from "../../../support/cluster";
+import { newNetwork } from "../../../support/cluster";
 import { VendorRepository } from "../../../support/machine";
 import { INTERNET } from "../../../support/machine/internet";
+import { benchStack } from "../bench-stack";
 import { downloads, PUBLIC_DOMAIN, Settings } from "../platform/shipping-stacks";
 import { SshAccess } from "../running-cluster";
 import { mirror } from "../software/mirror";
@@ -51,14 +51,15 @@ export interface PlatformSettings extends Settings {
 export const platformStack =
   (vendor: VendorRepository, files: ReturnType<typeof downloads>) =>
   ({ rack, maxCompletedFrameworks, ...more }: PlatformSettings, { publicKey, access }: SshAccess): TerraformStack => {
-    const stack = newStack("mesos");
+    const stack = benchStack(
+      {
+        operatingSystem: OperatingSystem.DEBIAN_12,
+        image: MachineImage.ami("ami-1"),
+        access,
+      },
+      "mesos",
+    );
     const network = newNetwork(stack);
-    new MachineDefaults(stack, "Defaults", {
-      operatingSystem: OperatingSystem.DEBIAN_12,
-      image: MachineImage.ami("ami-1"),
-      access,
-      backup: {},
-    });
     const { keyName } = new KeyPair(stack, "Operator", { keyName: "operator", publicKey });
     const ssh = { keyName, sshCidrs: [`${INTERNET.operator}/32`] };
     const certificate = new AcmCertificate(stack, "Certificate", { domainName: `*.${PUBLIC_DOMAIN}`, validationMethod: "DNS" });
@@ -78,6 +79,8 @@ export const platformStack =
     const marathon = new MarathonService(stack, "Marathon", {
       masters,
       ...files.marathon,
+      // The scenarios choose their own strategies and rollbacks.
+      resilientApplications: false,
       heapSize: Size.mebibytes(256),
       allowedSecrets: { parameterPaths: ["/apps"] },
       // Only the simulated Marathon reads these.

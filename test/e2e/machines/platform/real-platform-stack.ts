@@ -7,7 +7,6 @@ import { TerraformStack } from "cdktf";
 import {
   ClusterSecurity,
   Duration,
-  MachineDefaults,
   MachineImage,
   MarathonApplication,
   MarathonConstraint,
@@ -26,10 +25,11 @@ import {
   ZooKeeperEnsemble,
 } from "../../../../lib";
 import { daemonScript, Download } from "../../../fakes/vendors/fake-downloads";
-import { newNetwork, newStack } from "../../../support/cluster";
+import { newNetwork } from "../../../support/cluster";
 import { VendorRepository } from "../../../support/machine";
 import { INTERNET } from "../../../support/machine/internet";
 import { inFolder } from "../../../support/tools";
+import { benchStack } from "../bench-stack";
 import { SshAccess } from "../running-cluster";
 import { mirror } from "../software/mirror";
 import { QUOTA_CPUS, QUOTA_ROLE } from "./drift";
@@ -65,13 +65,12 @@ export interface Sources {
 export const platformStack =
   ({ vendor, dcosInstallerUrl, traefik }: Sources) =>
   (settings: Settings, { publicKey, access }: SshAccess): TerraformStack => {
-    const stack = newStack();
-    const network = newNetwork(stack, { availabilityZones: ["eu-west-1a", "eu-west-1b", "eu-west-1c"] });
-    new MachineDefaults(stack, "Defaults", {
+    const stack = benchStack({
       operatingSystem: OperatingSystem.DEBIAN_12,
       image: MachineImage.ami("ami-1"),
       access,
     });
+    const network = newNetwork(stack, { availabilityZones: ["eu-west-1a", "eu-west-1b", "eu-west-1c"] });
     const { keyName } = new KeyPair(stack, "Operator", { keyName: "operator", publicKey });
     const ssh = { keyName, sshCidrs: [`${INTERNET.operator}/32`] };
     const certificate = new AcmCertificate(stack, "Certificate", { domainName: `*.${PUBLIC_DOMAIN}`, validationMethod: "DNS" });
@@ -87,7 +86,8 @@ export const platformStack =
       allowedSecrets: { parameterPaths: ["/apps"] },
       heapSize: Size.mebibytes(256),
     };
-    const marathon = new MarathonService(stack, "Marathon", framework);
+    // A broken release must stay until the test reverts it.
+    const marathon = new MarathonService(stack, "Marathon", { ...framework, resilientApplications: false });
     const metronome = new MetronomeService(stack, "Metronome", framework);
     new TraefikDiscovery(stack, "Traefik", {
       marathon,

@@ -5,7 +5,6 @@ import {
   ClusterSecurity,
   Duration,
   JavaRuntime,
-  MachineDefaults,
   MachineImage,
   MarathonApplication,
   MarathonConstraint,
@@ -26,10 +25,11 @@ import {
   ZooKeeperEnsemble,
 } from "../../../../lib";
 import { daemonScript, FakeDownloads } from "../../../fakes/vendors/fake-downloads";
-import { newNetwork, newStack } from "../../../support/cluster";
+import { newNetwork } from "../../../support/cluster";
 import { VendorRepository } from "../../../support/machine";
 import { INTERNET } from "../../../support/machine/internet";
 import { realTraefikRelease } from "../../../support/services/real-traefik";
+import { benchStack } from "../bench-stack";
 import { SshAccess } from "../running-cluster";
 import { mirror } from "../software/mirror";
 import { QUOTA_CPUS, QUOTA_ROLE } from "./drift";
@@ -78,14 +78,13 @@ function simulatedFrameworks(fakes: FakeDownloads) {
 export const clusterStack =
   (vendor: VendorRepository, files: ReturnType<typeof downloads>, authority: string) =>
   ({ rack }: Settings, { publicKey, access }: SshAccess) => {
-    const stack = newStack();
-    const network = newNetwork(stack, { availabilityZones: ["eu-west-1a", "eu-west-1b"] });
-    new MachineDefaults(stack, "Defaults", {
+    const stack = benchStack({
       operatingSystem: OperatingSystem.DEBIAN_12,
       image: MachineImage.ami("ami-1"),
       access,
       caCertificates: [authority],
     });
+    const network = newNetwork(stack, { availabilityZones: ["eu-west-1a", "eu-west-1b"] });
     const { keyName } = new KeyPair(stack, "Operator", { keyName: "operator", publicKey });
     const ssh = { keyName, sshCidrs: [`${INTERNET.operator}/32`] };
     const certificate = new AcmCertificate(stack, "Certificate", { domainName: `*.${PUBLIC_DOMAIN}`, validationMethod: "DNS" });
@@ -98,6 +97,7 @@ export const clusterStack =
     const marathon = new MarathonService(stack, "Marathon", {
       masters,
       ...files.marathon,
+      resilientApplications: false,
       allowedSecrets: { parameterPaths: ["/apps"] },
     });
     new MetronomeService(stack, "Metronome", { masters, ...files.metronome, heapSize: Size.mebibytes(256) });

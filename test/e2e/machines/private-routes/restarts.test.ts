@@ -15,13 +15,14 @@ import {
   ZooKeeperEnsemble,
 } from "../../../../lib";
 import { FakeDownloads } from "../../../fakes/vendors/fake-downloads";
-import { newNetwork, newStack } from "../../../support/cluster";
+import { newNetwork } from "../../../support/cluster";
 import { describeWithTerraform } from "../../../support/embedded-aws";
 import { eventually } from "../../../support/eventually";
 import { describeMachines, vendorRepository } from "../../../support/machine";
 import { INTERNET } from "../../../support/machine/internet";
 import { spawnTied } from "../../../support/machine/process";
 import { realTraefikRelease } from "../../../support/services/real-traefik";
+import { benchStack } from "../bench-stack";
 import { printFigure } from "../figures";
 import { RunningCluster, SshAccess } from "../running-cluster";
 
@@ -38,7 +39,7 @@ interface Settings {
 const traefikStack =
   (binary: TraefikBinary) =>
   (settings: Settings, { publicKey, access }: SshAccess) => {
-    const stack = newStack();
+    const stack = benchStack();
     const cidrBlocks = [`${INTERNET.operator}/32`];
     const zooKeeper = ZooKeeperEnsemble.fromZooKeeperEnsembleAttributes(stack, "ZooKeeper", {
       hosts: ["zk-1.example.com:2181"],

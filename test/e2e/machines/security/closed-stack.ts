@@ -5,7 +5,6 @@ import {
   JavaRuntime,
   JenkinsMesos,
   JenkinsPackages,
-  MachineDefaults,
   MachineDefaultsProps,
   MachineImage,
   MarathonPackages,
@@ -29,8 +28,9 @@ import {
 } from "../../../../lib";
 import { Download, FakeDownloads, JENKINS_POSTINST, JENKINS_UNIT, recordingProgram } from "../../../fakes/vendors/fake-downloads";
 import { packFakeTelegraf } from "../../../fakes/vendors/fake-telegraf";
-import { newNetwork, newStack } from "../../../support/cluster";
+import { newNetwork } from "../../../support/cluster";
 import { VendorRepository } from "../../../support/machine";
+import { benchStack } from "../bench-stack";
 import { WORKERS } from "../topologies/worker";
 
 /** Only the company's authority vouches for this server. */
@@ -61,13 +61,12 @@ export function downloads(fakes: FakeDownloads) {
 
 /** One machine with all services that a hardened cluster lets share one. Metronome, one agent, and a spot pool have their own. */
 export function closedStack(vendor: VendorRepository, files: ReturnType<typeof downloads>, company: MachineDefaultsProps) {
-  const stack = newStack();
-  const network = newNetwork(stack, { availabilityZones: ["eu-west-1a"] });
-  new MachineDefaults(stack, "Defaults", {
+  const stack = benchStack({
     operatingSystem: OperatingSystem.DEBIAN_12,
     image: MachineImage.ami("ami-1"),
     ...company,
   });
+  const network = newNetwork(stack, { availabilityZones: ["eu-west-1a"] });
   const key = RepositoryKey.fromUrl(`${SERVER}/key.asc`);
   const repository = PackageRepository.apt({ uri: vendor.uri, suite: "./", key });
   const packages = MesosPackages.clusterd({ repository });

@@ -18,11 +18,12 @@ import {
 import { connect } from "../../../fakes/secrets/aws-on-bench";
 import { FakeAws } from "../../../fakes/secrets/fake-aws";
 import { generateSecrets } from "../../../support/aws/generate-secrets";
-import { newNetwork, newStack } from "../../../support/cluster";
+import { newNetwork } from "../../../support/cluster";
 import { describeWithTerraform } from "../../../support/embedded-aws";
 import { eventually } from "../../../support/eventually";
 import { describeMachines, Machine, vendorRepository, VendorRepository } from "../../../support/machine";
 import { INTERNET } from "../../../support/machine/internet";
+import { benchStack } from "../bench-stack";
 import { RunningCluster, SshAccess } from "../running-cluster";
 import { mirror } from "../software/mirror";
 import { awsCertificate, documented, DOMAIN, isElectionOpen, lookAround, startTask } from "./closed-cluster";
@@ -36,7 +37,7 @@ const NODES = ["node-1", "node-2", "node-3"];
 const clusterStack =
   (vendor: VendorRepository, image = "ami-1") =>
   (settings: Settings, { publicKey, access }: SshAccess) => {
-    const stack = newStack();
+    const stack = benchStack();
     const network = newNetwork(stack, { availabilityZones: ["eu-west-1a"] });
     const packages = MesosPackages.clusterd({ repository: mirror(vendor) });
     const machines = {
@@ -48,7 +49,7 @@ const clusterStack =
     };
     const nodes = new NodeGroup(stack, "Node", { network, ...machines });
     const zooKeeper = new ZooKeeperEnsemble(stack, "ZooKeeper", { nodes, heapSize: Size.mebibytes(128) });
-    const security = settings && ClusterSecurity.closed({ parameters: "/c", ...settings });
+    const security = settings ? ClusterSecurity.closed({ parameters: "/c", ...settings }) : ClusterSecurity.open();
     const masters = new MesosMasters(stack, "Masters", { nodes, zooKeeper, packages, security });
     new MesosAgentPool(stack, "Agents", { masters, packages, ...machines });
     return stack;
@@ -88,7 +89,7 @@ function describeCluster(): void {
   const observe = (name: string, body: () => Promise<void>) => test(name, () => running.bench.keepingLogs(name, body));
   const admin = () => ({ principal: "admin", secret: parameters["/c/principals/admin"] });
 
-  observe("lets a task do everything in the manual's table by default", async () => {
+  observe("lets a task do everything in the manual's table while it is open", async () => {
     expect(await lookAround(agent)).toEqual(documented("default"));
     expect(await isElectionOpen(running.machine("node-1"))).toBe(true);
   });

@@ -4,7 +4,8 @@ import { MachineFragment, SecretFile, SecretText } from "../../../../lib/machine
 import { networkContextOf } from "../../../../lib/network/network-context";
 import { ComponentSecurityGroup } from "../../../../lib/network/security-groups/component-security-group";
 import { Setup } from "../../../fakes/secrets/fake-aws";
-import { newNetwork, newStack } from "../../../support/cluster";
+import { newNetwork } from "../../../support/cluster";
+import { benchStack } from "../bench-stack";
 
 const KEY = "arn:aws:kms:eu-west-1:123456789012:key/1";
 
@@ -114,7 +115,7 @@ const HURRY: MachineFragment = {
  * @param arns of the secrets in Secrets Manager
  */
 export function secretStack(arns: Record<string, string>, { withPython2 }: { readonly withPython2: boolean }): TerraformStack {
-  const stack = newStack();
+  const stack = benchStack();
   const network = newNetwork(stack, { availabilityZones: ["eu-west-1a"] });
   const machine = (id: string, operatingSystem: OperatingSystem, files: readonly SecretFile[]) => {
     const hostnamePrefix = id.toLowerCase();

@@ -1,5 +1,6 @@
 import {
   AclEntity,
+  ClusterSecurity,
   MachineAccess,
   MachineCertificates,
   MachineImage,
@@ -13,7 +14,7 @@ import {
   Size,
   ZooKeeperEnsemble,
 } from "../../../../lib";
-import { newNetwork, newStack } from "../../../support/cluster";
+import { newNetwork } from "../../../support/cluster";
 import { eventually } from "../../../support/eventually";
 import { newAuthority } from "../../../support/keys/certificate";
 import {
@@ -25,6 +26,7 @@ import {
   VendorRepository,
 } from "../../../support/machine";
 import { plannedVpc } from "../../../support/plan/planned-vpc";
+import { benchStack } from "../bench-stack";
 import { HealthOfMachines } from "../health";
 import { mirror } from "../software/mirror";
 import { FINISHED, withTaskUser } from "../tasks";
@@ -40,7 +42,7 @@ const credential = (principal: keyof typeof TEXTS) => ({ principal, secret: Secr
 
 /** One master that asks everybody, and pools of which only the first knows what to answer. */
 function stack(vendor: VendorRepository) {
-  const made = newStack();
+  const made = benchStack();
   const network = newNetwork(made, { availabilityZones: ["eu-west-1a"] });
   const machines = { operatingSystem: OperatingSystem.DEBIAN_12, image: MachineImage.ami("ami-1") };
   const packages = MesosPackages.clusterd({ repository: mirror(vendor) });
@@ -62,7 +64,16 @@ function stack(vendor: VendorRepository) {
       { principals: AclEntity.NONE, roles: AclEntity.ANY },
     ],
   };
-  const masters = new MesosMasters(made, "Masters", { nodes, zooKeeper, packages, tls, authentication, acls, taskUser: "tasks" });
+  const masters = new MesosMasters(made, "Masters", {
+    nodes,
+    zooKeeper,
+    packages,
+    tls,
+    authentication,
+    acls,
+    taskUser: "tasks",
+    security: ClusterSecurity.open(),
+  });
   const pool = (id: string, its: typeof masters | ReturnType<typeof MesosMasters.fromMesosMastersAttributes>) =>
     new MesosAgentPool(made, id, { masters: its, network, packages, ...machines });
   pool("Known", masters);

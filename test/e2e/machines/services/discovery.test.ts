@@ -15,7 +15,7 @@ import {
   ZooKeeperEnsemble,
 } from "../../../../lib";
 import { FakeDownloads, JENKINS_POSTINST, JENKINS_UNIT, recordingProgram, started } from "../../../fakes/vendors/fake-downloads";
-import { newNetwork, newStack } from "../../../support/cluster";
+import { newNetwork } from "../../../support/cluster";
 import { eventually } from "../../../support/eventually";
 import {
   Bench,
@@ -26,13 +26,14 @@ import {
   VendorRepository,
 } from "../../../support/machine";
 import { plannedVpc } from "../../../support/plan/planned-vpc";
+import { benchStack } from "../bench-stack";
 import { mirror } from "../software/mirror";
 
 const PASSWORD = `p"a$s\\s\`w'ord #%\u00fc`;
 
 /** Two Traefiks, a machine that knows their names by dnsmasq and one that does not, and Jenkins. */
 function discovery(fakes: FakeDownloads, vendor: VendorRepository) {
-  const stack = newStack();
+  const stack = benchStack();
   const network: IClusterNetwork = newNetwork(stack, { availabilityZones: ["eu-west-1a"] });
   const machines = { operatingSystem: OperatingSystem.DEBIAN_12, image: MachineImage.ami("ami-1") };
   const asking = new NodeGroup(stack, "Asking", { network, ...machines, size: 1 });

@@ -1,5 +1,6 @@
 import { KeyPair } from "@cdktf/provider-aws/lib/key-pair";
 import {
+  ClusterSecurity,
   MachineImage,
   MesosFramework,
   MesosFrameworkProps,
@@ -11,11 +12,12 @@ import {
   Size,
   ZooKeeperEnsemble,
 } from "../../../../lib";
-import { newNetwork, newStack } from "../../../support/cluster";
+import { newNetwork } from "../../../support/cluster";
 import { describeWithTerraform } from "../../../support/embedded-aws";
 import { eventually } from "../../../support/eventually";
 import { describeMachines, vendorRepository, VendorRepository } from "../../../support/machine";
 import { INTERNET } from "../../../support/machine/internet";
+import { benchStack } from "../bench-stack";
 import { RunningCluster, SshAccess } from "../running-cluster";
 import { mirror } from "../software/mirror";
 
@@ -31,7 +33,7 @@ const credential = (principal: string) => ({ principal, secret: Secret.unsafePla
 const clusterStack =
   (vendor: VendorRepository) =>
   (frameworks: Frameworks, { publicKey, access }: SshAccess) => {
-    const stack = newStack();
+    const stack = benchStack();
     const nodes = new NodeGroup(stack, "Node", {
       network: newNetwork(stack, { availabilityZones: ["eu-west-1a"] }),
       size: 1,
@@ -48,6 +50,7 @@ const clusterStack =
       zooKeeper,
       packages,
       authentication: { http: false, credentials: [credential("other")] },
+      security: ClusterSecurity.open(),
     });
     const authentication = credential("batch");
     for (const [id, props] of Object.entries(frameworks)) {

@@ -2,6 +2,7 @@ import { join } from "path";
 import { buildSync } from "esbuild";
 import { Task } from "../../../../examples/framework/scheduler/store";
 import {
+  ClusterSecurity,
   FrameworkProgram,
   MachineAccess,
   MachineCertificates,
@@ -17,7 +18,7 @@ import {
   Size,
   ZooKeeperEnsemble,
 } from "../../../../lib";
-import { newNetwork, newStack } from "../../../support/cluster";
+import { newNetwork } from "../../../support/cluster";
 import { eventually } from "../../../support/eventually";
 import { newAuthority } from "../../../support/keys/certificate";
 import {
@@ -32,6 +33,7 @@ import { INTERNET } from "../../../support/machine/internet";
 import { run } from "../../../support/machine/process";
 import { plannedVpc } from "../../../support/plan/planned-vpc";
 import { temporaryFolder } from "../../../support/tools";
+import { benchStack } from "../bench-stack";
 import { HealthOfMachines } from "../health";
 import { mirror } from "../software/mirror";
 
@@ -41,7 +43,7 @@ const credential = (principal: string) => ({ principal, secret: Secret.unsafePla
 
 /** The stack sets no ACL, and passes the framework's credential only to `MesosFramework`. */
 function newCluster(vendor: VendorRepository, program: string) {
-  const stack = newStack();
+  const stack = benchStack();
   const network = newNetwork(stack);
   const machines = { operatingSystem: OperatingSystem.DEBIAN_12, image: MachineImage.ami("ami-1") };
   const packages = MesosPackages.clusterd({ repository: mirror(vendor) });
@@ -56,6 +58,7 @@ function newCluster(vendor: VendorRepository, program: string) {
     tls: MesosTls.mutual(MachineCertificates.fromAuthority(authority)),
     authentication: { agents: credential("agents"), operator: credential("operator"), credentials: [credential("stranger")] },
     taskUser: "tasks",
+    security: ClusterSecurity.open(),
   });
   new MesosAgentPool(stack, "Agents", { masters, packages, ...machines });
   new MesosFramework(stack, "Batch", {

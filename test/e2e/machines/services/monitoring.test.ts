@@ -6,7 +6,6 @@ import { promisify } from "util";
 import {
   ClusterSecurity,
   Duration,
-  MachineDefaults,
   MachineImage,
   MarathonService,
   MesosAgentPool,
@@ -25,7 +24,7 @@ import { connect, trust } from "../../../fakes/secrets/aws-on-bench";
 import { FakeAws } from "../../../fakes/secrets/fake-aws";
 import { Download, FakeDownloads } from "../../../fakes/vendors/fake-downloads";
 import { generateSecrets } from "../../../support/aws/generate-secrets";
-import { newNetwork, newStack } from "../../../support/cluster";
+import { newNetwork } from "../../../support/cluster";
 import { eventually } from "../../../support/eventually";
 import {
   Bench,
@@ -49,6 +48,7 @@ import {
 } from "../../../support/services/prometheus";
 import { realTraefikRelease } from "../../../support/services/real-traefik";
 import { temporaryFolder } from "../../../support/tools";
+import { benchStack } from "../bench-stack";
 import { printFigure } from "../figures";
 import { useRealInstaller } from "../platform/real-installer";
 import { awsCertificate, DOMAIN } from "../security/closed-cluster";
@@ -60,9 +60,8 @@ const CLUSTER = "production";
 
 /** A hardened cluster with one machine of each kind: a voter with Marathon, a Traefik, and an agent with `scaling`. */
 function monitoredStack(vendor: VendorRepository, dcosInstallerUrl: string, traefik: Download) {
-  const stack = newStack();
+  const stack = benchStack({ operatingSystem: OperatingSystem.DEBIAN_12, image: MachineImage.ami("ami-1") });
   const network = newNetwork(stack, { availabilityZones: ["eu-west-1a"] });
-  new MachineDefaults(stack, "Defaults", { operatingSystem: OperatingSystem.DEBIAN_12, image: MachineImage.ami("ami-1") });
   const repository = mirror(vendor);
   const packages = MesosPackages.clusterd({ repository });
   const nodes = new NodeGroup(stack, "Node", { network, size: 1, instanceType: "m6i.2xlarge" });

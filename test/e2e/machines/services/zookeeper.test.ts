@@ -1,4 +1,5 @@
 import {
+  ClusterSecurity,
   MachineImage,
   MesosAgentPool,
   MesosMasters,
@@ -10,7 +11,7 @@ import {
   ZooKeeperEnsemble,
   ZooKeeperPackages,
 } from "../../../../lib";
-import { newNetwork, newStack } from "../../../support/cluster";
+import { newNetwork } from "../../../support/cluster";
 import { eventually } from "../../../support/eventually";
 import {
   Bench,
@@ -22,6 +23,7 @@ import {
 } from "../../../support/machine";
 import { zooKeeperRelease } from "../../../support/machine/zookeeper-release";
 import { plannedVpc } from "../../../support/plan/planned-vpc";
+import { benchStack } from "../bench-stack";
 import { Cluster } from "../cluster";
 import { mirror } from "../software/mirror";
 
@@ -30,7 +32,7 @@ const MESOS = `m@sos:p"ass$w\\ord#?`;
 
 /** Three members with a master each, and an agent: passwords everywhere. */
 function stack(vendor: VendorRepository, release?: ZooKeeperPackages) {
-  const made = newStack();
+  const made = benchStack();
   const network = newNetwork(made);
   const machines = { operatingSystem: OperatingSystem.DEBIAN_12, image: MachineImage.ami("ami-1") };
   const packages = MesosPackages.clusterd({ repository: mirror(vendor) });
@@ -42,7 +44,13 @@ function stack(vendor: VendorRepository, release?: ZooKeeperPackages) {
     quorumAuthentication: { password: Secret.unsafePlainText(QUORUM) },
   });
   const zkAuthentication = { username: "mesos", password: Secret.unsafePlainText(MESOS) };
-  const masters = new MesosMasters(made, "Masters", { nodes, zooKeeper, packages, zkAuthentication });
+  const masters = new MesosMasters(made, "Masters", {
+    nodes,
+    zooKeeper,
+    packages,
+    zkAuthentication,
+    security: ClusterSecurity.open(),
+  });
   new MesosAgentPool(made, "Agents", { masters, ...machines });
   return made;
 }

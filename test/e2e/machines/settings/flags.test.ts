@@ -1,6 +1,7 @@
 import { setTimeout } from "timers/promises";
 import { TerraformStack } from "cdktf";
 import {
+  ClusterSecurity,
   LibprocessFlags,
   MachineImage,
   MesosAgentPool,
@@ -15,10 +16,11 @@ import { findFlag } from "../../../../lib/mesos/flags/flag-catalogue";
 import { FlagScope } from "../../../../lib/mesos/flags/flag-catalogue";
 import { SynthesizedMachine } from "../../../../lib/testing";
 import { readBack } from "../../../mesos/flags/stout";
-import { newNetwork, newStack } from "../../../support/cluster";
+import { newNetwork } from "../../../support/cluster";
 import { eventually } from "../../../support/eventually";
 import { Bench, buildPackagesLayer, describeMachines, VendorRepository, vendorRepository } from "../../../support/machine";
 import { plannedVpc } from "../../../support/plan/planned-vpc";
+import { benchStack } from "../bench-stack";
 import { Cluster } from "../cluster";
 import { mirror } from "../software/mirror";
 import {
@@ -81,7 +83,7 @@ const DAEMONS = {
 
 function cluster({ operatingSystem, from }: Layout, vendor: VendorRepository, start?: Start): TerraformStack {
   const packages = from(mirror(vendor));
-  const stack = newStack();
+  const stack = benchStack();
   const network = newNetwork(stack);
   const machine = (id: string, hostname: string, privateIp: string) =>
     new NodeGroup(stack, id, {
@@ -96,9 +98,15 @@ function cluster({ operatingSystem, from }: Layout, vendor: VendorRepository, st
       : { flags: otherwise };
   const nodes = machine("Node", DAEMONS.master.hostname, ADDRESSES.master);
   const zooKeeper = new ZooKeeperEnsemble(stack, "ZooKeeper", { nodes });
-  const masters = new MesosMasters(stack, "Masters", { nodes, zooKeeper, packages, ...settings("master", FOR_ALL_AGENTS) });
+  const masters = new MesosMasters(stack, "Masters", {
+    nodes,
+    zooKeeper,
+    packages,
+    security: ClusterSecurity.open(),
+    ...settings("master", FOR_ALL_AGENTS),
+  });
   const agents = machine("AgentNode", DAEMONS.agent.hostname, ADDRESSES.agent);
-  new MesosAgentPool(stack, "Agents", { nodes: agents, masters, packages, ...settings("agent", {}) });
+  new MesosAgentPool(stack, "Agents", { nodes: agents, masters, packages, zoneAware: false, ...settings("agent", {}) });
   return stack;
 }
 

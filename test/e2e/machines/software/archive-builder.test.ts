@@ -8,10 +8,10 @@ import { EmbeddedAws } from "../../../../scripts/embedded-aws/embedded-aws";
 import { AWS_NAMES, connect, trust } from "../../../fakes/secrets/aws-on-bench";
 import { FakeAws } from "../../../fakes/secrets/fake-aws";
 import { Builds } from "../../../support/builds";
-import { newStack } from "../../../support/cluster";
 import { eventually } from "../../../support/eventually";
 import { newCertificate } from "../../../support/keys/certificate";
 import { Bench, describeMachines, Machine, openVpc } from "../../../support/machine";
+import { benchStack } from "../bench-stack";
 
 const operatingSystem = OperatingSystem.DEBIAN_12;
 
@@ -89,7 +89,7 @@ function describeBuilder(): void {
   }
 
   async function apply() {
-    const stack = newStack();
+    const stack = benchStack();
     const network = await builds.network(stack);
     const archive = new ArchiveBuilder(stack, "Build", {
       network,

@@ -2,6 +2,7 @@ import { mkdtempSync, rmSync } from "fs";
 import { tmpdir } from "os";
 import { join } from "path";
 import {
+  ClusterSecurity,
   MachineImage,
   MesosAgentPool,
   MesosMasters,
@@ -15,7 +16,7 @@ import {
 import { renderScript } from "../../../../lib/in-place-update/render-script";
 import { fillPlaceholders } from "../../../../lib/machine/placeholders";
 import { missingLibrary, programWithLibrary, putProgram } from "../../../support/builds/mesos-build";
-import { newNetwork, newStack } from "../../../support/cluster";
+import { newNetwork } from "../../../support/cluster";
 import { Bench, describeMachines, VendorRepository, vendorRepository } from "../../../support/machine";
 import { buildPackagesLayer } from "../../../support/machine/base";
 import { dependenciesOf, mesosDebFile } from "../../../support/machine/mesos-debs";
@@ -23,6 +24,7 @@ import { plannedVpc } from "../../../support/plan/planned-vpc";
 import { machineConfigs } from "../../../support/stacks/machine-configs";
 import { MACHINE } from "../../../support/stacks/one-machine";
 import { output } from "../../../support/tools";
+import { benchStack } from "../bench-stack";
 import { Cluster } from "../cluster";
 import { RunningTask, runningTask } from "../tasks";
 import { mirror } from "./mirror";
@@ -81,7 +83,7 @@ describeMachines("a cluster from archives", () => {
   let task: RunningTask;
 
   function stackWith(packages: MesosPackages) {
-    const stack = newStack();
+    const stack = benchStack();
     const machines = {
       network: newNetwork(stack),
       operatingSystem: OperatingSystem.DEBIAN_12,
@@ -90,8 +92,20 @@ describeMachines("a cluster from archives", () => {
     };
     const [nodes, agent, broken] = ["Master", "Agent", "Broken"].map((id) => new NodeGroup(stack, id, machines));
     const zooKeeper = new ZooKeeperEnsemble(stack, "ZooKeeper", { nodes, packages: release, heapSize: Size.mebibytes(128) });
-    const masters = new MesosMasters(stack, "Masters", { nodes, zooKeeper, packages: builds.master, cluster: "built * here" });
-    new MesosAgentPool(stack, "Agents", { nodes: agent, masters, packages, attributes: { disk: "ssd", rack: "a" } });
+    const masters = new MesosMasters(stack, "Masters", {
+      nodes,
+      zooKeeper,
+      packages: builds.master,
+      cluster: "built * here",
+      security: ClusterSecurity.open(),
+    });
+    new MesosAgentPool(stack, "Agents", {
+      nodes: agent,
+      masters,
+      packages,
+      zoneAware: false,
+      attributes: { disk: "ssd", rack: "a" },
+    });
     new MesosAgentPool(stack, "BrokenAgents", { nodes: broken, masters, packages: builds.broken });
     return stack;
   }

@@ -1,6 +1,7 @@
 import { createHash } from "crypto";
 import { KeyPair } from "@cdktf/provider-aws/lib/key-pair";
 import {
+  ClusterSecurity,
   MachineImage,
   MesosAgentPool,
   MesosMasters,
@@ -16,7 +17,7 @@ import { program } from "../../../../lib/bundler/program";
 import { renderCloudConfig } from "../../../../lib/cloud-init/render";
 import { shellQuote } from "../../../../lib/machine/files/formats";
 import { VendorKey } from "../../../fakes/vendors/vendor-key";
-import { newNetwork, newStack } from "../../../support/cluster";
+import { newNetwork } from "../../../support/cluster";
 import { describeWithTerraform } from "../../../support/embedded-aws";
 import { savedDirectory } from "../../../support/inputs/user-files";
 import {
@@ -31,6 +32,7 @@ import {
 } from "../../../support/machine";
 import { INTERNET } from "../../../support/machine/internet";
 import { machineOf } from "../../../support/stacks/one-machine";
+import { benchStack } from "../bench-stack";
 import { RunningCluster, SshAccess } from "../running-cluster";
 import { stoppedSince } from "../starts";
 import { runningTask, RunningTask } from "../tasks";
@@ -51,7 +53,7 @@ const TRAEFIK = "10.20.0.200";
 const clusterStack =
   (vendor: VendorRepository) =>
   ({ version, maxClientCnxns }: Settings, { publicKey, access }: SshAccess) => {
-    const stack = newStack();
+    const stack = benchStack();
     const machines = {
       operatingSystem: OperatingSystem.UBUNTU_24_04,
       image: MachineImage.ami("ami-1"),
@@ -62,7 +64,7 @@ const clusterStack =
     const nodes = new NodeGroup(stack, "Nodes", { network: newNetwork(stack), ...machines, size: 3, hostnamePrefix: "node" });
     const zooKeeper = new ZooKeeperEnsemble(stack, "ZooKeeper", { nodes, heapSize: Size.mebibytes(256), maxClientCnxns });
     const packages = MesosPackages.clusterd({ repository: mirror(vendor), version });
-    const masters = new MesosMasters(stack, "Masters", { nodes, zooKeeper, packages });
+    const masters = new MesosMasters(stack, "Masters", { nodes, zooKeeper, packages, security: ClusterSecurity.open() });
     const resources = MesosResources.parse("cpus:2;mem:1024;disk:2048");
     const agents = new MesosAgentPool(stack, "Agents", { masters, ...machines, size: 1, resources });
     const traefik = { domain: "apps.internal", addresses: [TRAEFIK], cidrBlocks: [`${TRAEFIK}/32`] };

@@ -1,5 +1,6 @@
 import { TerraformStack } from "cdktf";
 import {
+  ClusterSecurity,
   MachineImage,
   MesosAgentPool,
   MesosMasters,
@@ -9,8 +10,9 @@ import {
   ZooKeeperEnsemble,
   ZooKeeperPackages,
 } from "../../../../lib";
-import { newNetwork, newStack } from "../../../support/cluster";
+import { newNetwork } from "../../../support/cluster";
 import { VendorOptions, VendorRepository } from "../../../support/machine";
+import { benchStack } from "../bench-stack";
 import { mirror } from "./mirror";
 
 export interface Layout {
@@ -58,14 +60,20 @@ export function cluster(
   vendor: VendorRepository,
 ): TerraformStack {
   const { packages, zooKeeperPackages } = packagesFrom(vendor);
-  const stack = newStack();
+  const stack = benchStack();
   const network = newNetwork(stack);
   const machines = { network, operatingSystem, image: MachineImage.ami("ami-1") };
   const nodes = new NodeGroup(stack, "Node", { ...machines, members: [{ hostname: "node-1" }] });
   const zooKeeper = new ZooKeeperEnsemble(stack, "ZooKeeper", { nodes, myIds: [71], packages: zooKeeperPackages });
-  const masters = new MesosMasters(stack, "Masters", { nodes, zooKeeper, packages, cluster: "booted" });
+  const masters = new MesosMasters(stack, "Masters", {
+    nodes,
+    zooKeeper,
+    packages,
+    cluster: "booted",
+    security: ClusterSecurity.open(),
+  });
   const agents =
     agentHost === "node-1" ? nodes : new NodeGroup(stack, "AgentNode", { ...machines, members: [{ hostname: agentHost }] });
-  new MesosAgentPool(stack, "Agents", { nodes: agents, masters, packages, attributes: { disk: "ssd" } });
+  new MesosAgentPool(stack, "Agents", { nodes: agents, masters, packages, zoneAware: false, attributes: { disk: "ssd" } });
   return stack;
 }

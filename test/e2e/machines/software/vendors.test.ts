@@ -2,10 +2,13 @@ import { writeFileSync } from "fs";
 import { join } from "path";
 import { DefaultTokenResolver, StringConcat, TerraformStack, Tokenization } from "cdktf";
 import {
+  ClusterSecurity,
+  DefaultSetting,
   INodes,
   JenkinsMesos,
   JenkinsPackages,
   JenkinsPlugins,
+  MachineDefaults,
   MarathonService,
   MesosAgentPool,
   MesosMasters,
@@ -57,11 +60,12 @@ const SERVICES: Readonly<Record<string, readonly string[]>> = {
 
 /** It names no address, no checksum, no version, and no operating system. */
 function addAllSeven(stack: TerraformStack, jenkins?: JenkinsPackages): void {
+  new MachineDefaults(stack, "Defaults", { ignoreDefaults: [DefaultSetting.ACCESS] });
   const network = newNetwork(stack, { availabilityZones: ["eu-west-1a"] });
   const nodes = new NodeGroup(stack, "Node", { network, size: 1 });
   const heapSize = Size.mebibytes(256);
   const zooKeeper = new ZooKeeperEnsemble(stack, "ZooKeeper", { nodes, heapSize });
-  const masters = new MesosMasters(stack, "Masters", { nodes, zooKeeper });
+  const masters = new MesosMasters(stack, "Masters", { nodes, zooKeeper, security: ClusterSecurity.open() });
   new MesosAgentPool(stack, "Agents", { nodes, masters, resources: MesosResources.parse("mem:2048") });
   const marathon = new MarathonService(stack, "Marathon", { masters, heapSize });
   new MetronomeService(stack, "Metronome", { masters, heapSize });

@@ -2,6 +2,7 @@ import { mkdtempSync, rmSync } from "fs";
 import { tmpdir } from "os";
 import { join } from "path";
 import {
+  ClusterSecurity,
   MachineAccess,
   MachineImage,
   MesosMasters,
@@ -11,10 +12,11 @@ import {
   Size,
   ZooKeeperEnsemble,
 } from "../../../../lib";
-import { newNetwork, newStack } from "../../../support/cluster";
+import { newNetwork } from "../../../support/cluster";
 import { eventually } from "../../../support/eventually";
 import { Bench, buildPackagesLayer, Machine, VendorRepository } from "../../../support/machine";
 import { plannedVpc } from "../../../support/plan/planned-vpc";
+import { benchStack } from "../bench-stack";
 import { Cluster } from "../cluster";
 import { mirror } from "../software/mirror";
 import { Observe } from "./proof";
@@ -25,7 +27,7 @@ const snapshotOf = (kind: "a" | "b", index: number) => `snap-0000000${kind}${ind
 
 /** The cluster of `SEPARATE` in a new stack, with a different network, domain, host names, ZooKeeper IDs, and layout. */
 function newCluster(vendor: VendorRepository) {
-  const stack = newStack("restored");
+  const stack = benchStack({}, "restored");
   const network = newNetwork(stack, { cidrBlock: "10.30.0.0/16", domainName: "restored.example.internal" });
   const machines = {
     operatingSystem: OperatingSystem.UBUNTU_16_04,
@@ -38,7 +40,14 @@ function newCluster(vendor: VendorRepository) {
   });
   const zooKeeper = new ZooKeeperEnsemble(stack, "ZooKeeper", { nodes, heapSize: Size.mebibytes(128), dataVolume: from("a") });
   const packages = MesosPackages.mesosphere({ version: "1.11.0", repository: mirror(vendor) });
-  new MesosMasters(stack, "Masters", { nodes, zooKeeper, packages, zkPath: "/mesos/bench", workDirVolume: from("b") });
+  new MesosMasters(stack, "Masters", {
+    nodes,
+    zooKeeper,
+    packages,
+    zkPath: "/mesos/bench",
+    workDirVolume: from("b"),
+    security: ClusterSecurity.open(),
+  });
   return stack;
 }
 

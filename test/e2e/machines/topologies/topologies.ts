@@ -1,5 +1,6 @@
 import { TerraformStack } from "cdktf";
 import {
+  ClusterSecurity,
   Duration,
   LoggingLevel,
   MachineAccess,
@@ -13,8 +14,9 @@ import {
   Size,
   ZooKeeperEnsemble,
 } from "../../../../lib";
-import { newNetwork, newStack } from "../../../support/cluster";
+import { newNetwork } from "../../../support/cluster";
 import { VendorRepository } from "../../../support/machine";
+import { benchStack } from "../bench-stack";
 import { mirror } from "../software/mirror";
 
 /** What may change in a running cluster's stack. */
@@ -92,6 +94,7 @@ function agents(stack: TerraformStack, masters: MesosMasters, machines: Machines
     masters,
     ...machines,
     size: 1,
+    zoneAware: false,
     attributes: { disk: "ssd", rack: "r1" },
     resources: MesosResources.parse("cpus:2;mem:1024;disk:2048;ports:[31000-31099]"),
     flags: AGENT_FLAGS,
@@ -100,6 +103,7 @@ function agents(stack: TerraformStack, masters: MesosMasters, machines: Machines
     masters,
     ...machines,
     size: 1,
+    zoneAware: false,
     attributes: { disk: "hdd", generation: "2" },
     resources: MesosResources.parse("cpus:0.5;mem:256;disk:1024;ports:[32000-32009]"),
     flags: AGENT_FLAGS,
@@ -116,13 +120,20 @@ export const SHARED: Topology = {
   masterFlags: { ...SHOWN_BY_MASTERS, cluster: "shared" },
   agentFlags: SHOWN_BY_AGENTS,
   stack: (vendor, { maxClientCnxns } = {}) => {
-    const stack = newStack();
+    const stack = benchStack();
     const network = newNetwork(stack);
     const packages = MesosPackages.clusterd({ repository: mirror(vendor) });
     const machines = { operatingSystem: OperatingSystem.DEBIAN_12, image: MachineImage.ami("ami-1") };
     const nodes = new NodeGroup(stack, "Nodes", { network, ...machines, access, size: 3, hostnamePrefix: "node" });
     const zooKeeper = new ZooKeeperEnsemble(stack, "ZooKeeper", { nodes, heapSize: HEAP, maxClientCnxns });
-    const masters = new MesosMasters(stack, "Masters", { nodes, zooKeeper, packages, cluster: "shared", flags: MASTER_FLAGS });
+    const masters = new MesosMasters(stack, "Masters", {
+      nodes,
+      zooKeeper,
+      packages,
+      cluster: "shared",
+      flags: MASTER_FLAGS,
+      security: ClusterSecurity.open(),
+    });
     agents(stack, masters, { ...machines, packages });
     return stack;
   },
@@ -138,7 +149,7 @@ export const SEPARATE: Topology = {
   masterFlags: { ...SHOWN_BY_MASTERS, cluster: "separate" },
   agentFlags: SHOWN_BY_AGENTS,
   stack: (vendor, { maxClientCnxns } = {}) => {
-    const stack = newStack();
+    const stack = benchStack();
     const network = newNetwork(stack);
     const packages = MesosPackages.mesosphere({ version: "1.11.0", repository: mirror(vendor) });
     const machines = { operatingSystem: OperatingSystem.UBUNTU_16_04, image: MachineImage.ami("ami-1") };
@@ -153,6 +164,7 @@ export const SEPARATE: Topology = {
     });
     const masters = new MesosMasters(stack, "Masters", {
       zooKeeper,
+      security: ClusterSecurity.open(),
       ...machines,
       access,
       packages,

@@ -2,6 +2,7 @@ import { KeyPair } from "@cdktf/provider-aws/lib/key-pair";
 import { TerraformStack } from "cdktf";
 import {
   AclEntity,
+  ClusterSecurity,
   Duration,
   MachineAccess,
   MachineImage,
@@ -16,9 +17,10 @@ import {
   Size,
   ZooKeeperEnsemble,
 } from "../../../../lib";
-import { newNetwork, newStack } from "../../../support/cluster";
+import { newNetwork } from "../../../support/cluster";
 import { VendorRepository } from "../../../support/machine";
 import { INTERNET } from "../../../support/machine/internet";
+import { benchStack } from "../bench-stack";
 import { SshAccess } from "../running-cluster";
 import { mirror } from "../software/mirror";
 import { OwnContent } from "./own-content";
@@ -74,7 +76,7 @@ export function dayTwoStack(vendor: VendorRepository, own: OwnContent) {
       additions,
       content,
     } = settings;
-    const stack = newStack();
+    const stack = benchStack();
     const network = newNetwork(stack);
     const packages = MesosPackages.clusterd({ repository: mirror(vendor), version: packageVersion });
     const machines = {
@@ -105,6 +107,7 @@ export function dayTwoStack(vendor: VendorRepository, own: OwnContent) {
       packages,
       flags: { offerTimeout },
       acls: { updateWeights },
+      security: ClusterSecurity.open(),
       ...(settings.isCustomized && CUSTOM_PROCESS),
     });
     new MesosAgentPool(stack, "Agents", {
@@ -123,6 +126,7 @@ export function dayTwoStack(vendor: VendorRepository, own: OwnContent) {
       access: content !== false && content?.overSystemsManager === true ? MachineAccess.systemsManager() : access,
       mountDisks: [{ deviceName: "/dev/sdp", mountPoint: "/mnt/ssd", size: Size.gibibytes(1) }],
       flags: { reconfigurationPolicy: ReconfigurationPolicy.ADDITIVE },
+      zoneAware: false,
       attributes: additions?.attributes,
       resources: MesosResources.parse(additions?.resources ?? "cpus:3;mem:1024;disk:2048;ports:[31000-31099]"),
     });

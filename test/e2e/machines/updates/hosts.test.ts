@@ -2,6 +2,7 @@ import { writeFileSync } from "fs";
 import { join } from "path";
 import { TerraformStack } from "cdktf";
 import {
+  ClusterSecurity,
   Duration,
   ExistingHost,
   ExistingHosts,
@@ -79,7 +80,14 @@ function stackOf(vendor: VendorRepository, settings: Settings): TerraformStack {
   const allowEvenSize = (voters.length - leaving.length) % 2 === 0;
   const heapSize = Size.mebibytes(256);
   const zooKeeper = new ZooKeeperEnsemble(stack, "ZooKeeper", { nodes, heapSize, allowEvenSize, leaving });
-  const masters = new MesosMasters(stack, "Masters", { nodes, zooKeeper, packages, quorum, flags: { offerTimeout } });
+  const masters = new MesosMasters(stack, "Masters", {
+    nodes,
+    zooKeeper,
+    packages,
+    quorum,
+    flags: { offerTimeout },
+    security: ClusterSecurity.open(),
+  });
   const agents = new ExistingHosts(stack, "AgentNodes", { ...plain, hosts: AGENTS });
   const resources = MesosResources.parse("cpus:2;mem:1024;disk:2048;ports:[31000-31099]");
   const flags = { executorShutdownGracePeriod: gracePeriod };

@@ -1,4 +1,5 @@
 import {
+  ClusterSecurity,
   Duration,
   MachineAccess,
   MachineCertificates,
@@ -22,7 +23,7 @@ import {
   Size,
   ZooKeeperEnsemble,
 } from "../../../../lib";
-import { newNetwork, newStack, Synthesized } from "../../../support/cluster";
+import { newNetwork, Synthesized } from "../../../support/cluster";
 import { eventually } from "../../../support/eventually";
 import { newAuthority } from "../../../support/keys/certificate";
 import {
@@ -36,6 +37,7 @@ import {
 import { plannedVpc } from "../../../support/plan/planned-vpc";
 import { withPlainReferences } from "../../../support/steps/run-step";
 import { settingScripts } from "../../../support/steps/setting-scripts";
+import { benchStack } from "../bench-stack";
 import { mirror } from "../software/mirror";
 
 const PASSWORD = `op'er"at\\\u00fcr`;
@@ -55,7 +57,7 @@ interface Told {
 
 /** A master that asks everybody, with a certificate of an authority, two agents, and what they are told once they run. */
 function cluster(vendor: VendorRepository, { certificate, privateKey }: ReturnType<typeof newAuthority>, told: Told = {}) {
-  const stack = newStack();
+  const stack = benchStack();
   const network = newNetwork(stack, { availabilityZones: ["eu-west-1a"] });
   const { weight = 5, cpus = 1, windows, reservation, attributes, isOld = false } = told;
   const repository = mirror(vendor);
@@ -79,6 +81,7 @@ function cluster(vendor: VendorRepository, { certificate, privateKey }: ReturnTy
       agents: { principal: "agents", secret: secret("a") },
       operator: { principal: "operator", secret: secret(PASSWORD) },
     },
+    security: ClusterSecurity.open(),
   });
   const resources = MesosResources.parse("cpus:2;mem:1024;disk:2048;ports:[31000-31099]");
   const agents = new MesosAgentPool(stack, "Agents", { masters, packages, ...machines, size: 2, attributes, resources });
