@@ -13,6 +13,7 @@ import { EXAMPLES } from "../../support/scenarios/examples";
 import { ClosedAndOpen } from "../../support/stacks/closed-and-open";
 import { providerFolder } from "../../support/terraform/terraform-providers";
 import { AppliedExample, ExampleProps, MadeMachine, PLATFORM_SECRETS } from "./applied-example";
+import { destroyUnprotected } from "./unprotected-destroy";
 
 /** Begins the value of each secret. */
 const MARK = "only-aws-knows";
@@ -195,7 +196,7 @@ describeWithAws("the example", (aws) => {
 
   test("platform leaves nothing after a destroy", async () => {
     const { terraform, aws: account } = await example("platform");
-    await terraform.run("destroy", "-auto-approve", "-refresh=false");
+    await destroyUnprotected(terraform, "-refresh=false");
     expect([await terraform.resources(), account.machines()]).toEqual([[], []]);
   });
 

@@ -11,6 +11,7 @@ import { callEc2, describeWithAws } from "../../support/embedded-aws";
 import { twoClusters } from "../../support/stacks/shared-subnets";
 import { Terraform } from "../../support/terraform/terraform";
 import { output } from "../../support/tools";
+import { destroyUnprotected } from "./unprotected-destroy";
 
 type Name = "staging" | "production";
 
@@ -143,14 +144,14 @@ describeWithAws("two clusters in the same subnets", (aws) => {
   });
 
   test("staging stays complete when production, which came first, is destroyed", async () => {
-    await stacks.production.run("destroy", "-auto-approve");
+    await destroyUnprotected(stacks.production);
     await expectOnly("staging");
   });
 
   test("production joins staging, and stays complete when staging is destroyed", async () => {
     await stacks.production.apply();
     expect(reverseRecords()).toEqual({ ...recordsOf("production"), ...recordsOf("staging") });
-    await stacks.staging.run("destroy", "-auto-approve");
+    await destroyUnprotected(stacks.staging);
     await expectOnly("production");
   });
 

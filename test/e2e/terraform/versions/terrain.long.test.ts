@@ -13,6 +13,7 @@ import { platformWithTerrain } from "../../../support/projects/terrain-app";
 import { Terraform } from "../../../support/terraform/terraform";
 import { printFigure } from "../../machines/figures";
 import { PLATFORM_SECRETS } from "../applied-example";
+import { destroyUnprotected } from "../unprotected-destroy";
 
 /** conda-forge lags behind the bindings. Without Terraform's registry, its newest provider takes the place of theirs. */
 const FROM_CONDA: Provider = { type: "aws", version: "6.46.0" };
@@ -54,7 +55,7 @@ describeWithAws("the example platform with CDK Terrain's libraries", (aws) => {
   });
 
   test("leaves nothing after a destroy", async () => {
-    await terraform.run("destroy", "-auto-approve", "-refresh=false");
+    await destroyUnprotected(terraform, "-refresh=false");
     expect([await terraform.resources(), aws().machines()]).toEqual([[], []]);
   });
 
