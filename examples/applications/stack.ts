@@ -10,7 +10,6 @@ import {
   MarathonApplication,
   MarathonConstraint,
   MarathonGroup,
-  MarathonNetwork,
   MesosCluster,
   MetronomeConcurrencyPolicy,
   MetronomeJob,
@@ -66,7 +65,7 @@ export class Applications extends TerraformStack {
       cpus: 0.1,
       mem: Size.mebibytes(64),
       constraints: [MarathonConstraint.unique("hostname")],
-      healthChecks: [{ path: "/health", interval: Duration.seconds(10) }],
+      healthChecks: [{ path: "/health" }],
       routes: [{ internetFacing: true }],
     });
 
@@ -77,7 +76,6 @@ export class Applications extends TerraformStack {
       cpus: 0.1,
       mem: Size.mebibytes(64),
       container: { docker: { image: "nginx:1.27" }, portMappings: [{ containerPort: 80, name: "http" }] },
-      networks: [MarathonNetwork.bridge()],
       healthChecks: [{ path: "/" }],
     });
 

@@ -5,14 +5,10 @@ import {
   AgentScaling,
   Capacity,
   ClusterNetwork,
-  ClusterSecurity,
   DockerEngine,
-  MachineAccess,
-  MachineDefaults,
   MesosAgentPool,
   MesosMasters,
   MetronomeJob,
-  MetronomeNetwork,
   MetronomeService,
   NodeGroup,
   Size,
@@ -30,7 +26,6 @@ export class Batch extends TerraformStack {
   public constructor(scope: Construct, id: string) {
     super(scope, id);
     new AwsProvider(this, "aws", { region: "eu-west-1" });
-    new MachineDefaults(this, "Defaults", { access: MachineAccess.systemsManager(), backup: {} });
 
     const network = new ClusterNetwork(this, "Network", {
       cidrBlock: "10.20.0.0/16",
@@ -39,10 +34,7 @@ export class Batch extends TerraformStack {
     });
     const nodes = new NodeGroup(this, "Nodes", { network, hostnamePrefix: "master", instanceType: "m6i.large" });
     const zooKeeper = new ZooKeeperEnsemble(this, "ZooKeeper", { nodes });
-    const security = ClusterSecurity.closed({ parameters: "/mesos/batch" });
-    const masters = new MesosMasters(this, "Masters", { nodes, zooKeeper, security, cluster: "batch" });
-    // Remove this line to see what production would need.
-    Warnings.of(masters).acknowledge("missing-protections");
+    const masters = new MesosMasters(this, "Masters", { nodes, zooKeeper, cluster: "batch" });
 
     // Until you add a SoftwareMirror, each launch of an agent depends on the vendors' servers.
     Warnings.of(this).acknowledge("scaling-without-mirror");
@@ -71,7 +63,6 @@ export class Batch extends TerraformStack {
       metronome,
       id: "sort",
       docker: { image: "debian:12" },
-      networks: [MetronomeNetwork.bridge()],
       cmd: "cd $MESOS_SANDBOX && seq 1000000000 | sort -S 2G -T . > sorted",
       cpus: 4,
       mem: Size.gibibytes(4),

@@ -3,6 +3,8 @@ import { TerraformStack } from "cdktf";
 import { Construct } from "constructs";
 import {
   ClusterNetwork,
+  ClusterSecurity,
+  DefaultSetting,
   MachineImage,
   MesosAgentPool,
   MesosMasters,
@@ -20,7 +22,7 @@ import {
  * Cluster A of "Apache Mesos Cookbook", with the book's names, addresses, and IDs: ten CentOS 7 machines. Three of them run a master and
  * ZooKeeper.
  *
- * It leaves out authentication, three zones, rolling updates, backups, alarms, and a software mirror.
+ * It leaves out authentication, three zones, rolling updates, alarms, and a software mirror.
  */
 export class BookClusterA extends TerraformStack {
   public constructor(scope: Construct, id: string) {
@@ -39,7 +41,13 @@ export class BookClusterA extends TerraformStack {
     Warnings.of(this).acknowledge("idle-connections");
 
     // CentOS 7 images and Mesosphere's packages are no longer public. Use your own.
-    const centos7 = { network, operatingSystem: OperatingSystem.CENTOS_7, image: MachineImage.ami("ami-0c1f3a8058fde8814") };
+    const centos7 = {
+      network,
+      operatingSystem: OperatingSystem.CENTOS_7,
+      image: MachineImage.ami("ami-0c1f3a8058fde8814"),
+      // CentOS 7 has no agent of Systems Manager.
+      ignoreDefaults: [DefaultSetting.ACCESS],
+    };
     const repository = PackageRepository.yum({
       baseurl: "https://mirror.example.internal/mesosphere/el/7/$basearch",
       key: RepositoryKey.fromUrl("https://mirror.example.internal/mesosphere/RPM-GPG-KEY-mesosphere"),
@@ -52,13 +60,17 @@ export class BookClusterA extends TerraformStack {
       myIds: [70, 71, 72],
       packages: ZooKeeperPackages.mesosphere({ repository }),
     });
-    const masters = new MesosMasters(this, "Masters", { nodes, zooKeeper, cluster: "MesosCentOS7", packages });
     // As in the book, every task can become root on these machines. For production, see docs/composing.md.
-    Warnings.of(masters).acknowledge("open-cluster");
-    Warnings.of(masters).acknowledge("missing-protections");
+    const masters = new MesosMasters(this, "Masters", {
+      nodes,
+      zooKeeper,
+      cluster: "MesosCentOS7",
+      packages,
+      security: ClusterSecurity.open(),
+    });
 
     const agents = new NodeGroup(this, "AgentNodes", { ...centos7, members: machines(73, 79) });
-    new MesosAgentPool(this, "Agents", { nodes: agents, masters, packages });
+    new MesosAgentPool(this, "Agents", { nodes: agents, masters, packages, zoneAware: false });
   }
 }
 

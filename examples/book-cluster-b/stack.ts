@@ -2,6 +2,7 @@ import { join } from "node:path";
 import { TerraformStack, TerraformVariable } from "cdktf";
 import { Construct } from "constructs";
 import {
+  ClusterSecurity,
   ExistingHosts,
   MachineAccess,
   MesosAgentPool,
@@ -10,7 +11,6 @@ import {
   OperatingSystem,
   PackageRepository,
   RepositoryKey,
-  Warnings,
   ZooKeeperEnsemble,
   ZooKeeperPackages,
 } from "../../lib";
@@ -40,10 +40,14 @@ export class BookClusterB extends TerraformStack {
 
     const nodes = new ExistingHosts(this, "Nodes", { ...ubuntu, hosts: machines(92, 94) });
     const zooKeeper = new ZooKeeperEnsemble(this, "ZooKeeper", { nodes, myIds: [92, 93, 94], packages: zooKeeperPackages });
-    const masters = new MesosMasters(this, "Masters", { nodes, zooKeeper, cluster: "MesosUbuntu16", packages });
     // As in the book, every task can become root on these machines. For production, see docs/composing.md.
-    Warnings.of(masters).acknowledge("open-cluster");
-    Warnings.of(masters).acknowledge("missing-protections");
+    const masters = new MesosMasters(this, "Masters", {
+      nodes,
+      zooKeeper,
+      cluster: "MesosUbuntu16",
+      packages,
+      security: ClusterSecurity.open(),
+    });
 
     const agents = new ExistingHosts(this, "AgentNodes", { ...ubuntu, hosts: machines(95, 99) });
     new MesosAgentPool(this, "Agents", { nodes: agents, masters, packages });

@@ -36,8 +36,8 @@ export class CompanyCluster extends TerraformStack {
       network: this.companyNetwork(provider),
       alarmActions: ["arn:aws:sns:eu-west-1:123456789012:on-call"],
       masters: {
-        // create-secrets runs before Terraform, so it needs a key with a literal ARN.
-        security: ClusterSecurity.closed({ parameters: "/mesos/staging", kmsKeyArn: SECRETS_KEY }),
+        // The key of the secrets must have a literal ARN.
+        security: ClusterSecurity.closed({ kmsKeyArn: SECRETS_KEY }),
         operatorCidrs: ["172.16.8.0/24"],
       },
       agents: { size: 4, ecrRepositories: ["123456789012.dkr.ecr.eu-west-1.amazonaws.com/platform/*"] },

@@ -9,13 +9,10 @@ import {
   ClusterNetwork,
   ClusterSecurity,
   FrameworkProgram,
-  MachineAccess,
-  MachineDefaults,
   MesosAgentPool,
   MesosFramework,
   MesosMasters,
   NodeGroup,
-  Warnings,
   ZooKeeperEnsemble,
 } from "../../lib";
 
@@ -29,7 +26,6 @@ export class FrameworkCluster extends TerraformStack {
   public constructor(scope: Construct, id: string) {
     super(scope, id);
     new AwsProvider(this, "aws", { region: "eu-west-1" });
-    new MachineDefaults(this, "Defaults", { access: MachineAccess.systemsManager(), backup: {} });
 
     const network = new ClusterNetwork(this, "Network", {
       cidrBlock: "10.20.0.0/16",
@@ -38,10 +34,9 @@ export class FrameworkCluster extends TerraformStack {
     });
     const nodes = new NodeGroup(this, "Nodes", { network, hostnamePrefix: "master" });
     const zooKeeper = new ZooKeeperEnsemble(this, "ZooKeeper", { nodes });
+    // The prefix of the cluster's secrets in Parameter Store.
     const security = ClusterSecurity.closed({ parameters: "/mesos/framework" });
     const masters = new MesosMasters(this, "Masters", { nodes, zooKeeper, security });
-    // Remove this line to see what production would need.
-    Warnings.of(masters).acknowledge("missing-protections");
     new MesosAgentPool(this, "Agents", { masters, size: 2, instanceType: "m6i.large" });
 
     // The scheduler's API runs any command without authentication, so no security group opens its port.

@@ -7,8 +7,6 @@ import {
   ClusterSecurity,
   Duration,
   JenkinsMesos,
-  JenkinsTls,
-  MachineAccess,
   MachineDefaults,
   MarathonApplication,
   MarathonConstraint,
@@ -38,10 +36,7 @@ export class Platform extends TerraformStack {
   public constructor(scope: Construct, id: string) {
     super(scope, id);
     new AwsProvider(this, "aws", { region: "eu-west-1" });
-    new MachineDefaults(this, "Defaults", {
-      access: MachineAccess.systemsManager(),
-      backup: { interval: Duration.hours(6), retention: Duration.days(14), includeAgents: true },
-    });
+    new MachineDefaults(this, "Defaults", { backup: { interval: Duration.hours(6), retention: Duration.days(14) } });
 
     const network = new ClusterNetwork(this, "Network", {
       cidrBlock: "10.20.0.0/16",
@@ -61,38 +56,20 @@ export class Platform extends TerraformStack {
       security: ClusterSecurity.closed({ parameters: "/platform/mesos" }),
       operatorCidrs,
     });
-    new MesosAgentPool(this, "Agents", {
-      masters,
-      size: 6,
-      zoneAware: true,
-      batchSize: 2,
-      instanceType: "m6i.2xlarge",
-      operatorCidrs,
-    });
+    new MesosAgentPool(this, "Agents", { masters, size: 6, batchSize: 2, instanceType: "m6i.2xlarge", operatorCidrs });
 
     const marathon = new MarathonService(this, "Marathon", {
       masters,
       heapSize: Size.gibibytes(2),
       javaOpts: ["-XX:+UseG1GC"],
-      // Applications spread over zones, stop gracefully, and roll back.
-      resilientApplications: true,
-      readyForSecrets: true,
-      // With task_killing, Traefik stops sending requests to a task before the task closes its port.
-      options: { mesosRole: "marathon", enableFeatures: ["task_killing"], taskLaunchTimeout: Duration.minutes(10) },
+      options: { taskLaunchTimeout: Duration.minutes(10) },
       operatorCidrs,
     });
-    new MetronomeService(this, "Metronome", {
-      masters,
-      heapSize: Size.gibibytes(1),
-      readyForSecrets: true,
-      protectJobs: true,
-      operatorCidrs,
-    });
+    new MetronomeService(this, "Metronome", { masters, heapSize: Size.gibibytes(1), operatorCidrs });
 
     new JenkinsMesos(this, "Jenkins", {
       masters,
       administrator: { password: secret("jenkins/password") },
-      tls: JenkinsTls.fromCluster(),
       agentTemplates: [{ label: "java", cpus: 1, mem: Size.gibibytes(2) }],
       heapSize: Size.gibibytes(2),
       instanceType: "m6i.large",
@@ -109,7 +86,6 @@ export class Platform extends TerraformStack {
       // The certificate must name each application, such as server.web.marathon.
       https: { certificate: secret("traefik/certificate"), privateKey: secret("traefik/key"), redirectHttp: true },
       publicHttps: { domainName: "apps.example.com", hostedZoneId: publicZone.zoneId },
-      clientCidrs: ["10.20.0.0/16"],
       operatorCidrs,
     });
 
@@ -134,7 +110,6 @@ export class Platform extends TerraformStack {
       cmd: "mkdir site && echo Hello > site/index.html && exec python3 -m http.server --directory site $PORT0",
       cpus: 0.1,
       mem: Size.mebibytes(64),
-      instances: 2,
       constraints: [MarathonConstraint.unique("hostname")],
       healthChecks: [{ path: "/" }],
       routes: [{ internetFacing: false }, { internetFacing: true }],

@@ -3,8 +3,7 @@ import { TerraformStack } from "cdktf";
 import { Construct } from "constructs";
 import {
   ClusterNetwork,
-  MachineAccess,
-  MachineDefaults,
+  ClusterSecurity,
   MesosAgentPool,
   MesosMasters,
   MesosResources,
@@ -16,13 +15,12 @@ import {
 /**
  * A cluster to learn with: three machines, each with a ZooKeeper server, a master, and an agent.
  *
- * It leaves out authentication, three zones, backups, alarms, and a software mirror.
+ * It leaves out authentication, three zones, alarms, and a software mirror.
  */
 export class SmallCluster extends TerraformStack {
   public constructor(scope: Construct, id: string) {
     super(scope, id);
     new AwsProvider(this, "aws", { region: "eu-west-1" });
-    new MachineDefaults(this, "Defaults", { access: MachineAccess.systemsManager() });
 
     // Each zone adds a NAT gateway. Use three zones if the cluster must survive the loss of one.
     Warnings.of(this).acknowledge("quorum-in-one-zone");
@@ -34,11 +32,9 @@ export class SmallCluster extends TerraformStack {
     const nodes = new NodeGroup(this, "Nodes", { network, size: 3, hostnamePrefix: "mesos" });
 
     const zooKeeper = new ZooKeeperEnsemble(this, "ZooKeeper", { nodes });
-    const masters = new MesosMasters(this, "Masters", { nodes, zooKeeper, cluster: "small" });
     // Every task can become root on these machines. For production, see docs/composing.md.
-    Warnings.of(masters).acknowledge("open-cluster");
-    Warnings.of(masters).acknowledge("missing-protections");
+    const masters = new MesosMasters(this, "Masters", { nodes, zooKeeper, cluster: "small", security: ClusterSecurity.open() });
     // Tasks get 2 of the 4 GiB of a machine. The rest is for ZooKeeper, the master, and the system.
-    new MesosAgentPool(this, "Agents", { nodes, masters, resources: MesosResources.parse("mem:2048") });
+    new MesosAgentPool(this, "Agents", { nodes, masters, zoneAware: false, resources: MesosResources.parse("mem:2048") });
   }
 }

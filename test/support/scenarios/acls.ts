@@ -1,5 +1,13 @@
 import { TerraformStack } from "cdktf";
-import { AclEntity, MesosAgentPool, MesosMasters, NodeGroup, OperatingSystem, ZooKeeperEnsemble } from "../../../lib";
+import {
+  AclEntity,
+  ClusterSecurity,
+  MesosAgentPool,
+  MesosMasters,
+  NodeGroup,
+  OperatingSystem,
+  ZooKeeperEnsemble,
+} from "../../../lib";
 import { newNetwork, newStack } from "../cluster";
 
 /** Only Marathon may register frameworks in the role `services`, and only operators may read sandboxes. */
@@ -18,6 +26,7 @@ function onlyMarathon(): TerraformStack {
         { principals: AclEntity.NONE, roles: AclEntity.some("services") },
       ],
     },
+    security: ClusterSecurity.open(),
   });
   new MesosAgentPool(stack, "Agent", {
     masters,

@@ -1,6 +1,8 @@
 import { TerraformStack } from "cdktf";
 import {
+  ClusterSecurity,
   ContainerLogger,
+  DefaultSetting,
   MachineImage,
   MarathonPackages,
   MarathonService,
@@ -22,7 +24,7 @@ const file = (name: string) => ({ url: `https://files.example.com/${name}.tar.gz
 function built(operatingSystem: OperatingSystem, build: Partial<MesosArchiveProps>): TerraformStack {
   const stack = newStack("built");
   const network = newNetwork(stack, { availabilityZones: ["eu-west-1a"] });
-  const machines = { operatingSystem, image: MachineImage.ami("ami-0123456789abcdef0") };
+  const machines = { operatingSystem, image: MachineImage.ami("ami-0123456789abcdef0"), ignoreDefaults: [DefaultSetting.ACCESS] };
   const packages = MesosPackages.archive({
     version: "1.11.0",
     ...file("mesos"),
@@ -36,7 +38,7 @@ function built(operatingSystem: OperatingSystem, build: Partial<MesosArchiveProp
     nodes,
     packages: ZooKeeperPackages.archive({ version: "3.9.5", ...file("apache-zookeeper-3.9.5-bin") }),
   });
-  const masters = new MesosMasters(stack, "Masters", { nodes, zooKeeper, packages });
+  const masters = new MesosMasters(stack, "Masters", { nodes, zooKeeper, packages, security: ClusterSecurity.open() });
   new MarathonService(stack, "Marathon", {
     nodes,
     masters,

@@ -1,7 +1,9 @@
 import { TerraformStack } from "cdktf";
 import {
+  ClusterSecurity,
   CniNetwork,
   CniPlugins,
+  DefaultSetting,
   MachineImage,
   MesosAgentPool,
   MesosMasters,
@@ -20,7 +22,7 @@ function networks(): TerraformStack {
   const network = newNetwork(stack, { availabilityZones: ["eu-west-1a"] });
   const nodes = new NodeGroup(stack, "Master", { network, size: 1 });
   const zooKeeper = new ZooKeeperEnsemble(stack, "ZooKeeper", { nodes });
-  const masters = new MesosMasters(stack, "Masters", { nodes, zooKeeper });
+  const masters = new MesosMasters(stack, "Masters", { nodes, zooKeeper, security: ClusterSecurity.open() });
   const test = CniNetwork.bridge("test", { bridge: "mesos-cni-test0", ipam: { subnet: "172.16.28.0/24" } });
   const web = CniNetwork.bridge("web", { bridge: "mesos-web0", ipam: { subnet: "172.16.29.0/24" } });
   const flags = { containerizers: ["docker", "mesos"] };
@@ -36,6 +38,7 @@ function networks(): TerraformStack {
     }),
     operatingSystem: OperatingSystem.CENTOS_7,
     image: MachineImage.ami("ami-0123456789abcdef0"),
+    ignoreDefaults: [DefaultSetting.ACCESS],
     cniNetworks: [test],
     cniPlugins: [
       CniPlugins.archive({

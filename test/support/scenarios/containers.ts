@@ -1,5 +1,6 @@
 import { TerraformStack } from "cdktf";
 import {
+  DefaultSetting,
   DockerEngine,
   Duration,
   ImageProvider,
@@ -52,6 +53,7 @@ export const CONTAINERS: Record<string, () => TerraformStack> = {
     agents({
       operatingSystem: OperatingSystem.CENTOS_7,
       image: MachineImage.ami("ami-0123456789abcdef0"),
+      ignoreDefaults: [DefaultSetting.ACCESS],
       packages: MesosPackages.mesosphere({ version: "1.11.0", ...yum }),
       docker: DockerEngine.vendor(),
       sysdig: Sysdig.vendor({ version: "0.34.1" }),
@@ -68,6 +70,8 @@ export const CONTAINERS: Record<string, () => TerraformStack> = {
   "containers/of-the-book": () =>
     agents({
       operatingSystem: OperatingSystem.UBUNTU_16_04,
+      ignoreDefaults: [DefaultSetting.ACCESS],
+      zoneAware: false,
       packages: MesosPackages.mesosphere({ version: "1.0.1", ...apt }),
       docker: DockerEngine.distribution(),
       isolators: ["filesystem/shared"],

@@ -1,5 +1,6 @@
 import { TerraformStack } from "cdktf";
 import {
+  ClusterSecurity,
   FrameworkProgram,
   MachineCertificates,
   MesosFramework,
@@ -23,6 +24,7 @@ function libmesosScheduler(): TerraformStack {
     authentication: { http: false },
     zkAuthentication: { username: "mesos", password: secret("zookeeper") },
     taskUser: "tasks",
+    security: ClusterSecurity.open(),
   });
   new MesosFramework(stack, "Batch", {
     masters,

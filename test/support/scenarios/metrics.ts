@@ -1,6 +1,8 @@
 import { TerraformStack } from "cdktf";
 import {
+  ClusterSecurity,
   Connections,
+  DefaultSetting,
   MachineCertificates,
   MachineImage,
   MarathonPackages,
@@ -38,8 +40,12 @@ function everything(): TerraformStack {
   const zooKeeper = new ZooKeeperEnsemble(stack, "ZooKeeper", { nodes });
   const credential = { principal: "metrics", secret: Secret.fromParameter("/mesos/metrics/secret") };
   const tls = MesosTls.mutual(MachineCertificates.fromParameters("/mesos/tls"));
-  const authentication = { frameworks: false, credentials: [credential] };
-  const masters = new MesosMasters(stack, "Masters", { nodes, zooKeeper, tls, authentication });
+  const authentication = {
+    frameworks: false,
+    operator: { principal: "operator", secret: Secret.fromParameter("/mesos/operator/secret") },
+    credentials: [credential],
+  };
+  const masters = new MesosMasters(stack, "Masters", { nodes, zooKeeper, tls, authentication, security: ClusterSecurity.open() });
   new MesosAgentPool(stack, "Agents", { masters, image });
   const nativeJavaLibrary = NativeJavaLibrary.archive(files("libmesos-bundle-1.11.0.tar.gz"));
   const marathon = new MarathonService(stack, "Marathon", {
@@ -75,12 +81,12 @@ const yum = { repository: PackageRepository.yum({ baseurl: "https://mirror.examp
 function ofTheBook(props: Partial<MesosMetricsProps> = {}): TerraformStack {
   const stack = newStack("metrics");
   const network = newNetwork(stack, { availabilityZones: ["eu-west-1a"] });
-  const machines = { operatingSystem: OperatingSystem.CENTOS_7, image };
+  const machines = { operatingSystem: OperatingSystem.CENTOS_7, image, ignoreDefaults: [DefaultSetting.ACCESS] };
   const nodes = new NodeGroup(stack, "Nodes", { network, size: 1, hostnamePrefix: "master", ...machines });
   const zooKeeper = new ZooKeeperEnsemble(stack, "ZooKeeper", { nodes, packages: ZooKeeperPackages.mesosphere(yum) });
   const packages = MesosPackages.mesosphere({ version: "1.11.0", ...yum });
-  const masters = new MesosMasters(stack, "Masters", { nodes, zooKeeper, packages });
-  new MesosAgentPool(stack, "Agents", { masters, packages, ...machines });
+  const masters = new MesosMasters(stack, "Masters", { nodes, zooKeeper, packages, security: ClusterSecurity.open() });
+  new MesosAgentPool(stack, "Agents", { masters, packages, zoneAware: false, ...machines });
   const destinations = [MetricsDestination.graphite({ host: "graphite.example.internal" })];
   new MesosMetrics(stack, "Metrics", { masters, destinations, ...props });
   return stack;

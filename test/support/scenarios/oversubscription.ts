@@ -1,6 +1,8 @@
 import { TerraformStack } from "cdktf";
 import {
+  ClusterSecurity,
   ContainerLogger,
+  DefaultSetting,
   Duration,
   MachineImage,
   MesosAgentPool,
@@ -26,6 +28,7 @@ const MACHINES = {
   "ubuntu-16.04": {
     operatingSystem: OperatingSystem.UBUNTU_16_04,
     image: MachineImage.ami("ami-0123456789abcdef0"),
+    ignoreDefaults: [DefaultSetting.ACCESS],
     packages: MesosPackages.mesosphere({ version: "1.0.1-2.0.93", repository }),
   },
   "ubuntu-24.04": { operatingSystem: OperatingSystem.UBUNTU_24_04, image: undefined, packages: MesosPackages.clusterd() },
@@ -38,7 +41,7 @@ function oversubscribed(system: keyof typeof MACHINES, more: Partial<MesosAgentP
   const { packages, ...machines } = MACHINES[system];
   const nodes = new NodeGroup(stack, "Master", { network, size: 1, ...machines });
   const zooKeeper = new ZooKeeperEnsemble(stack, "ZooKeeper", { nodes });
-  const masters = new MesosMasters(stack, "Masters", { nodes, zooKeeper, packages });
+  const masters = new MesosMasters(stack, "Masters", { nodes, zooKeeper, packages, security: ClusterSecurity.open() });
   new MesosAgentPool(stack, "Agent", {
     masters,
     packages,

@@ -1,5 +1,6 @@
 import { TerraformStack } from "cdktf";
 import {
+  ClusterSecurity,
   CniNetwork,
   CniPlugins,
   DockerEngine,
@@ -35,7 +36,10 @@ class Cluster {
     const nodes = newHosts(this.stack, [1], trusty ? { operatingSystem: OperatingSystem.UBUNTU_14_04 } : {});
     const zooKeeper = new ZooKeeperEnsemble(this.stack, "ZooKeeper", { nodes });
     const packages = trusty ? MesosPackages.mesosphere({ version: "1.1.0" }) : undefined;
-    this.common = { nodes, masters: new MesosMasters(this.stack, "Masters", { nodes, zooKeeper, packages }) };
+    this.common = {
+      nodes,
+      masters: new MesosMasters(this.stack, "Masters", { nodes, zooKeeper, packages, security: ClusterSecurity.open() }),
+    };
   }
 
   public agents(props: Partial<MesosAgentPoolProps>) {

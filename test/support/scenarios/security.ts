@@ -1,5 +1,6 @@
 import { TerraformStack } from "cdktf";
 import {
+  ClusterSecurity,
   MachineCertificates,
   MarathonService,
   MesosAgentPool,
@@ -30,6 +31,7 @@ function everything(): TerraformStack {
     tls: MesosTls.mutual(MachineCertificates.fromAuthority(authority)),
     authentication: { agents: credential("agents"), operator: credential("operator") },
     zkAuthentication: { username: "mesos", password: secret("zookeeper") },
+    security: ClusterSecurity.open(),
   });
   new MesosAgentPool(stack, "Agent", { masters, ...machines });
   new MarathonService(stack, "Marathon", {

@@ -1,5 +1,7 @@
 import { TerraformStack } from "cdktf";
 import {
+  ClusterSecurity,
+  DefaultSetting,
   DockerEngine,
   Duration,
   IClusterNetwork,
@@ -61,10 +63,10 @@ function era(name: keyof typeof ERAS) {
   const { operatingSystem, packages, zooKeeperPackages, nativeJavaLibrary } = ERAS[name];
   const stack = newStack("services");
   const network = newNetwork(stack, { availabilityZones: ["eu-west-1a"] });
-  const machines = { operatingSystem, image: MachineImage.ami("ami-0123456789abcdef0") };
+  const machines = { operatingSystem, image: MachineImage.ami("ami-0123456789abcdef0"), ignoreDefaults: [DefaultSetting.ACCESS] };
   const nodes = new NodeGroup(stack, "Nodes", { network, size: 1, hostnamePrefix: "master", ...machines });
   const zooKeeper = new ZooKeeperEnsemble(stack, "ZooKeeper", { nodes, packages: zooKeeperPackages });
-  const masters = new MesosMasters(stack, "Masters", { nodes, zooKeeper, packages });
+  const masters = new MesosMasters(stack, "Masters", { nodes, zooKeeper, packages, security: ClusterSecurity.open() });
   new MesosAgentPool(stack, "Agents", { masters, packages, docker: DockerEngine.distribution(), ...machines });
   return { stack, network, masters, machines, nativeJavaLibrary };
 }
@@ -182,6 +184,8 @@ export const SERVICES: Record<string, () => TerraformStack> = {
     new JenkinsMesos(stack, "Jenkins", { masters, ...machines, ...jenkins });
     return stack;
   },
-  "traefik/1.0": () => traefik({ binary: { version: "1.0.3", sha256 } }),
-  "traefik/1.7": () => traefik({ https: { ...tls, redirectHttp: true }, respectReadinessChecks: true }),
+  "traefik/1.0": () =>
+    traefik({ binary: { version: "1.0.3", sha256 }, extraFlags: { "entryPoints.http.forwardedHeaders.insecure": "true" } }),
+  "traefik/1.7": () =>
+    traefik({ binary: { version: "1.7.33" }, https: { ...tls, redirectHttp: true }, respectReadinessChecks: true }),
 };

@@ -1,5 +1,7 @@
 import { TerraformStack } from "cdktf";
 import {
+  ClusterSecurity,
+  DefaultSetting,
   MachineImage,
   MesosAgentPool,
   MesosMasters,
@@ -53,10 +55,18 @@ const MACHINES: Record<string, System> = {
 function small({ operatingSystem, image, packages, zooKeeperPackages }: System): TerraformStack {
   const stack = newStack("small");
   const network = newNetwork(stack, { availabilityZones: ["eu-west-1a"] });
-  const machines = { operatingSystem, image };
+  // Only recent images of Ubuntu have the agent of Systems Manager.
+  const hasAgent = [OperatingSystem.UBUNTU_22_04, OperatingSystem.UBUNTU_24_04].includes(operatingSystem);
+  const machines = { operatingSystem, image, ignoreDefaults: hasAgent ? [] : [DefaultSetting.ACCESS] };
   const nodes = new NodeGroup(stack, "Master", { network, size: 1, ...machines });
   const zooKeeper = new ZooKeeperEnsemble(stack, "ZooKeeper", { nodes, packages: zooKeeperPackages });
-  const masters = new MesosMasters(stack, "Masters", { nodes, zooKeeper, packages, cluster: "small" });
+  const masters = new MesosMasters(stack, "Masters", {
+    nodes,
+    zooKeeper,
+    packages,
+    cluster: "small",
+    security: ClusterSecurity.open(),
+  });
   new MesosAgentPool(stack, "Agent", { masters, packages, attributes: { os: operatingSystem.codename }, ...machines });
   return stack;
 }
@@ -70,6 +80,7 @@ export function trusty(heapSize?: Size): TerraformStack {
     zooKeeper: new ZooKeeperEnsemble(stack, "ZooKeeper", { nodes, heapSize }),
     packages: MesosPackages.mesosphere({ version: "1.5.0" }),
     zkAuthentication: { username: "mesos", password: Secret.fromParameter("/mesos/zookeeper") },
+    security: ClusterSecurity.open(),
   });
   const packages = MesosPackages.archive({
     version: "1.5.0",

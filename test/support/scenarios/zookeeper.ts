@@ -1,5 +1,6 @@
 import { TerraformStack } from "cdktf";
 import {
+  ClusterSecurity,
   MarathonPackages,
   MarathonService,
   MesosAgentPool,
@@ -26,7 +27,7 @@ function authentication(): TerraformStack {
     quorumAuthentication: { password: Secret.fromParameter("/zookeeper/quorum") },
   });
   const zkAuthentication = { username: "mesos", password: Secret.fromParameter("/zookeeper/mesos") };
-  const masters = new MesosMasters(stack, "Masters", { nodes, zooKeeper, zkAuthentication });
+  const masters = new MesosMasters(stack, "Masters", { nodes, zooKeeper, zkAuthentication, security: ClusterSecurity.open() });
   new MesosAgentPool(stack, "Agent", { masters, ...machines });
   new MarathonService(stack, "Marathon", {
     masters,
