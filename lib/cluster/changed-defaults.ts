@@ -20,13 +20,17 @@ export function guardApplication(
   options: ClusterApplicationOptions,
   settings: MarathonApplicationSettings,
 ): void {
-  const { healthChecks = [], env = {}, container } = settings;
+  const { instances, healthChecks = [], env = {}, container } = settings;
   const hasNewCheckTimes = options.healthChecks?.some(({ interval }, index) => interval !== healthChecks[index].interval);
   const newVariables = Object.keys(env).filter((name) => !(name in (options.env ?? {})));
+  const hasHttpRoute = options.routes?.some(({ tcpPort }) => tcpPort === undefined) === true;
   const givenPull = options.forcePullImage ?? options.container?.docker?.forcePullImage;
 
   guard(application, [
     options.id === undefined && formerName(application, (name) => `id: "/${name}"`),
+    instances === 2 &&
+      (options.instances ?? options.healthCheckPath) === undefined &&
+      !hasHttpRoute && { effect: "run two instances instead of one", property: "instances: 1" },
     hasNewCheckTimes === true && {
       effect: "be checked every 10 seconds instead of 60, and be killed sooner if it answers slowly",
       property: "interval: Duration.seconds(60) // in each HTTP or TCP check without an interval",

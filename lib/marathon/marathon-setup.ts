@@ -4,6 +4,7 @@ import { FrameworkDeployment } from "../frameworks/framework-deployment";
 import { GRAPHITE_PORT, STATSD_PORT } from "../frameworks/framework-model";
 import { allowEgressTo, OutsideHost } from "../frameworks/outside-host";
 import { withOpenChoice } from "../mesos/closed/open-choice";
+import { guardMarathonOptions } from "../migrations/marathon-options";
 import { ConnectionRule } from "../network/security-groups/connection-rule";
 import { Connections } from "../network/security-groups/connections";
 import { Port } from "../network/security-groups/port";
@@ -11,6 +12,7 @@ import { requireBatches } from "../nodes/auto-scaling/replacement-step";
 import { INodes } from "../nodes/nodes";
 import { ReadinessProbe } from "../nodes/updates/readiness-probe";
 import { MarathonPackages } from "../packages/marathon-packages";
+import { keepsFlag } from "../settings/kept-settings";
 import { FrameworkMetrics } from "../workloads/framework-api";
 import { FrameworkSecrets } from "../workloads/secrets/framework-secrets";
 import { MarathonApi } from "./marathon-api";
@@ -51,6 +53,11 @@ export function resolveSettings(
           () => resolve(closed),
           () => resolve(undefined),
         );
+  guardMarathonOptions(service, given, {
+    isClosed: closed !== undefined,
+    isAdopted: cluster.kept !== undefined,
+    keepsRole: keepsFlag(model.kept, "mesos_role"),
+  });
 
   const { masters, allowedSecrets, readyForSecrets } = props;
   const hasPlugin = loadsPlugin(props, "RunSpecTaskProcessor");

@@ -21,8 +21,6 @@ export interface ReadOnlyApi {
   readonly port: number;
   /** Whether the proxy has Marathon's password, which its clients therefore do not need. */
   readonly hasPassword: boolean;
-  /** Whether Marathon has `tls`, even if its HTTP port is open. */
-  readonly hasCertificate: boolean;
   /** In a hardened cluster: the credentials of its clients, and the certificate of the CA that signed the proxy's certificate. */
   readonly closed?: { readonly login: MarathonHttpCredentials; readonly authority: Secret };
   /** The proxy. Clients add it to Marathon's machines, so that it runs only if it has a client. */
@@ -115,7 +113,6 @@ export function readOnlyApi(
     },
     port,
     hasPassword: httpCredentials !== undefined,
-    hasCertificate: model.tls !== undefined,
     closed: access,
     role: { name: path, configure },
   };

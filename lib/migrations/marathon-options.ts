@@ -25,16 +25,17 @@ export function guardMarathonOptions(marathon: IConstruct, props: MarathonProps,
     const wasClosed = facts.isClosed && hadSecurity(masters);
     const getsRole = options.mesosRole === undefined && !facts.keepsRole && (wasClosed || authentication !== undefined);
     const losesHttp = options.disableHttp === undefined && tls !== undefined && !wasClosed && !facts.isAdopted;
-    return [
-      getsRole && {
-        effect: `change its role from * to marathon${facts.isAdopted ? " when it moves to the library's machines" : ""}`,
-        property: 'options: { mesosRole: "*" }',
-      },
-      losesHttp && {
-        effect: "close its HTTP port, which all users of its endpoints connect to",
-        property: "options: { disableHttp: false }",
-      },
-    ];
+
+    const role = {
+      effect: `change its role from * to marathon${facts.isAdopted ? " when it moves to the library's machines" : ""}`,
+      option: 'mesosRole: "*"',
+    };
+    const http = { effect: "close the HTTP port that its clients use", option: "disableHttp: false" };
+    const changes = [...(getsRole ? [role] : []), ...(losesHttp ? [http] : [])];
+
+    // One row, because both belong into the same property.
+    const effect = changes.map((each) => each.effect).join(", and ");
+    return [changes.length > 0 && { effect, property: `options: { ${changes.map(({ option }) => option).join(", ")} }` }];
   });
 }
 

@@ -88,12 +88,6 @@ function serve(model: TraefikModel, masters: IMesosMasters, application: Workloa
     got: tooLong[0],
     fix: "set host in its routes",
   };
-  const withHttp: WarningDetails = {
-    id: "database-with-http-route",
-    what: `${subject} has a persistent volume and no routes, so every client of Traefik can send HTTP requests to its first port`,
-    fix: "set routes to [{ tcpPort: 5432 }] with the port for its clients, to [] for no route, or to [{}] if it speaks HTTP",
-  };
-  warnings.push(...(isUnroutedDatabase(application) && urls.length > 0 ? [withHttp] : []));
 
   return {
     urls: urls.filter((url) => !tooLong.includes(url)),

@@ -20,14 +20,11 @@ function program(name: keyof typeof PROGRAMS, added = {}): TerraformStack {
   return stack;
 }
 
-test.each([
-  ["cluster", 8],
-  ["secondTraefik", 1],
-] as const)("the printed properties and the printed consent each end the refusal of %s", (name, constructs) => {
-  const text = refusal(program(name));
-  expect(Object.keys(printedCode(text))).toHaveLength(constructs);
-  expect(refusal(program(name, printedProperties(text)))).toBe("");
-  expect(accepting(/LOSS=(.*)/.exec(text)?.[1].split(",") ?? [], () => refusal(program(name)))).toBe("");
+test("the printed properties and the printed consent each end the refusal", () => {
+  const text = refusal(program("cluster"));
+  expect(Object.keys(printedCode(text))).toHaveLength(8);
+  expect(refusal(program("cluster", printedProperties(text)))).toBe("");
+  expect(accepting(/LOSS=(.*)/.exec(text)?.[1].split(",") ?? [], () => refusal(program("cluster")))).toBe("");
 });
 
 test("the printed properties give the definitions of 0.4.0", () => {

@@ -24,7 +24,6 @@ describe("each single option", () => {
     "agents.nodes": ["Agents.size", "Agents.hostnamePrefix"],
     "agents.scaling": ["Agents.size"],
     "traefik.nodes": ["Traefik.size", "Traefik.instanceType", "Traefik.hostnamePrefix"],
-    "traefik.template": ["Marathon.readyForSecrets"],
   };
 
   /** The cluster's code with parts that only keep their properties. They accept any value, and a thousand of them take a second. */

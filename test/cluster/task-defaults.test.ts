@@ -1,13 +1,16 @@
 import { TerraformVariable } from "cdktf";
-import { ClusterApplicationOptions, Duration, MachineAccess, MarathonConstraint, MarathonNetwork, Secret } from "../../lib";
+import { ClusterApplicationOptions, Duration, MachineAccess, MarathonNetwork, Secret } from "../../lib";
 import { applicationProps } from "../../lib/cluster/cluster-application";
 import { jobProps } from "../../lib/cluster/cluster-job";
+import { completeApplication } from "../../lib/marathon/applications/complete-application";
 import { newStack, warningsWithId } from "../support/cluster";
-import { inputOf, newCluster, warningIds } from "./clusters";
+import { inputOf, newCluster } from "./clusters";
 
 const SHOP = { image: "shop:1", port: 3000 };
 const volumes = [{ containerPath: "/data", hostPath: "/srv/db" }];
-const propsOf = (options: ClusterApplicationOptions) => applicationProps("test", "Shop", options);
+const surroundings = { version: "1.11.24", isResilient: true, isHardened: true };
+const propsOf = (options: ClusterApplicationOptions) =>
+  completeApplication(applicationProps("test", "Shop", options), surroundings).options;
 
 describe("the variables of a container", () => {
   const HOST = "0.0.0.0";
@@ -80,15 +83,6 @@ test.each([{ interval: Duration.seconds(5) }, { timeout: Duration.seconds(30) },
   "a check with its own timing keeps Marathon's defaults (%#)",
   (check) => expect(propsOf({ ...SHOP, healthChecks: [check] }).healthChecks).toEqual([check]),
 );
-
-test("an application with healthChecks that fits only once still synthesizes, with a warning", () => {
-  const { stack, cluster } = newCluster({ trial: true });
-  const options = { ...SHOP, healthChecks: [{ path: "/" }], constraints: [MarathonConstraint.unique("hostname")] };
-  cluster.addApplication("Shop", options);
-  cluster.addApplication("Chosen", { ...options, instances: 1 });
-
-  expect(warningIds(stack)).toEqual(["test/Cluster/Shop one-instance-by-default"]);
-});
 
 describe("a release", () => {
   const { stack, cluster } = newCluster({ machineDefaults: { access: MachineAccess.ssh({ strictHostKeyChecking: false }) } });

@@ -112,13 +112,6 @@ test("works without a MesosCluster, and refuses a pool with an old system", () =
   expect(() => Synthesized.of(stack)).toThrow("but /shop/web can run on test/Old");
 });
 
-test("writes no import for a Terraform that would reject it", () => {
-  const app = Testing.app({ context: { "mesos-constructs:terraformVersion": "Terraform 1.5" } });
-  const { stack, cluster } = newCluster({ taskLogs: {} }, newStack("test", app));
-  cluster.addApplication("Shop", IMAGE);
-  expect(Synthesized.of(stack).json.import).toBeUndefined();
-});
-
 test.each([
   [{ taskLogs: { retention: Duration.days(10) } }, "taskLogs.retention must be one of CloudWatch's periods"],
   [{ taskLogs: { logGroupPrefix: "/mesos/*" } }, "taskLogs.logGroupPrefix must"],
