@@ -61,7 +61,7 @@ const EXAMPLES: Readonly<Record<string, Readonly<Record<string, string>>>> = {
     "": "Summarize what the next deployment would do",
     "--markdown --fail-on-loss": "Write a comment for a pull request, and fail if tasks or data would be lost",
   },
-  "create-secrets": { "my-cluster": "Create the passwords and certificates that the stack my-cluster lacks" },
+  "create-secrets": { "my-cluster": "Create a new password for my-cluster, after you have deleted its parameter" },
   "list-secrets": { "my-cluster": "List the parameters that the stack my-cluster needs" },
   "lock-plugins": {
     "": "Lock the plugins after you have changed pluginNames",
@@ -69,7 +69,7 @@ const EXAMPLES: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   },
   mirror: {
     "s3://example-software/mesos": "Copy the software into your bucket",
-    "s3://example-software/mesos --allow-expired-keys": "Copy it although a vendor's signing key has expired",
+    "s3://example-software/mesos --update": "Lock and copy the versions that the vendors have today",
   },
   init: {
     "--trial": "Start a project with a small cluster",

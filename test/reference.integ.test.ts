@@ -35,7 +35,7 @@ describe("generated pages (if one is outdated, run npm run generate)", () => {
     ["a type of one construct", "## JenkinsAgentTemplate\n", "JenkinsMesos"],
     ["a type of several constructs", "## Secret\n", "security"],
     ["a flag of agents", "| `executorRegistrationTimeout` |", "MesosAgentFlags"],
-    ["an option of a command", "\n  --allow-expired-keys", "commands"],
+    ["an option of a command", "\n  --allow-expired-indexes", "commands"],
   ])("%s is on one page", (_, text, page) => {
     expect(Object.keys(reference).filter((path) => reference[path].includes(text))).toEqual([`${REFERENCE}/${page}.md`]);
   });

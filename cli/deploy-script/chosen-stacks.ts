@@ -3,7 +3,6 @@ import { DESCRIPTION_KEY } from "../../lib/contracts/stack/description-key";
 import { triggersOf } from "../cluster/state";
 import { Failure } from "../failure";
 import { advised } from "../launcher";
-import { secretsOf } from "../secrets/generated";
 import { manifestsOf, teamImportsOf } from "../stacks/manifests";
 import { resourcesOf } from "../stacks/resources";
 import { dependenciesIn, readStacks, Stack, stackNamesIn } from "../stacks/stacks";
@@ -60,11 +59,6 @@ function dangerOf(parts: readonly Stack[]): string | undefined {
   const steps = parts.flatMap((part) => resourcesOf(part, "null_resource"));
   const hasSettings = steps.some((step) => triggersOf(step)[DESCRIPTION_KEY] !== undefined);
   return hasSettings || teamImportsOf(parts).length > 0 ? "changes a running cluster" : undefined;
-}
-
-/** Whether a stack has generated secrets. */
-export function hasSecrets({ output }: Options, name: string): boolean {
-  return readStacks({ output }, [name]).some(({ json }) => secretsOf(json).size > 0);
 }
 
 /** Whether a stack releases as a team, which has no access for `status`. */

@@ -1,11 +1,10 @@
-import { PLAIN_COMMAND } from "../../lib/core/command";
 import type { Cdk } from "../../lib/core/project-scripts";
 import { printColored } from "../terminal/dialog";
 import { print, printError } from "../terminal/output";
 import { withApprovals } from "./cdktf-approvals";
-import { chosenStacks, hasSecrets, isOfTeam, missingDependencies } from "./chosen-stacks";
+import { chosenStacks, isOfTeam, missingDependencies } from "./chosen-stacks";
 import { DeploymentLog } from "./deployment-log";
-import { folderArgs, parseOptions } from "./options";
+import { parseOptions } from "./options";
 import { deploymentResult, notApproved, notStarted, synthesisErrors } from "./result";
 import { Steps } from "./steps";
 
@@ -25,7 +24,7 @@ export async function deploy(cdk: Cdk, args: readonly string[]): Promise<number>
   };
   const synthesized = await steps.run(cdk, ["synth", ...options.appArgs], { stdout: onLine, stderr: onLine });
   if (synthesized !== 0) {
-    return end(synthesized, notStarted("the synthesis", steps.isInterrupted, synthesisErrors(synthesis)));
+    return end(synthesized, notStarted(steps.isInterrupted, synthesisErrors(synthesis)));
   }
 
   const chosen = chosenStacks(options);
@@ -35,13 +34,6 @@ export async function deploy(cdk: Cdk, args: readonly string[]): Promise<number>
   }
 
   const stacks = [...added, ...chosen];
-  const withSecrets = stacks.filter((name) => hasSecrets(options, name));
-  const creation = ["create-secrets", ...folderArgs(options), ...withSecrets];
-  const created = withSecrets.length === 0 ? 0 : await steps.run(PLAIN_COMMAND, creation);
-  if (created !== 0) {
-    return end(created, notStarted("create-secrets", steps.isInterrupted));
-  }
-
   const deployment = ["deploy", "--skip-synth", ...added];
   if (cdk === "cdktf") {
     const run = (more: readonly string[]) => steps.run(cdk, [...deployment, ...more, ...args]);

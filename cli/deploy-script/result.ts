@@ -124,12 +124,12 @@ function jointConsent(errors: readonly TerraformError[]): string[] {
     : [];
 }
 
-/** The last lines if a step before Terraform has not succeeded. */
-export function notStarted(step: string, isInterrupted: boolean, causes: readonly string[] = []): string[] {
+/** The last lines if the synthesis has not succeeded. */
+export function notStarted(isInterrupted: boolean, causes: readonly string[]): string[] {
   return isInterrupted
     ? ["Nothing was deployed, because the command was interrupted."]
     : [
-        `Nothing was deployed, because ${step} failed${causes.length > 0 ? ":" : "; see its output above."}`,
+        `Nothing was deployed, because the synthesis failed${causes.length > 0 ? ":" : "; see its output above."}`,
         ...indented(causes),
         RETRY,
       ];

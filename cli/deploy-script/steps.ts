@@ -62,7 +62,7 @@ export class Steps {
   }
 }
 
-/** cdktn expects Terraform to get the signal too. The programs without a reader, cdktf and `create-secrets`, stop their children themselves. */
+/** cdktn expects Terraform to get the signal too. cdktf, which has no reader, stops its children itself. */
 function pressCtrlC({ pid, exitCode, signalCode }: ChildProcess, { forChildren }: { readonly forChildren: boolean }): void {
   if (pid !== undefined && exitCode === null && signalCode === null) {
     signalAll(forChildren ? withDescendants([pid]) : [pid], "SIGINT");

@@ -31,7 +31,7 @@ export async function readAptIndex(
   if (!allowExpired && Date.parse(release["valid-until"] ?? "") < Date.now()) {
     throw new Fault(
       `the index was valid only until ${release["valid-until"]}`,
-      `ask the repository's owner to sign it again, or run \`${SHORT_COMMAND} mirror\` with --allow-expired-keys`,
+      `ask the repository's owner to sign it again, or run \`${SHORT_COMMAND} mirror\` with --allow-expired-indexes`,
     );
   }
 

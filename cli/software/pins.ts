@@ -1,7 +1,7 @@
 import { LockedFile, Requirement } from "../../lib/contracts/software/lock-file";
 import { withoutLogin } from "../../lib/contracts/software/software-list";
 import { SigningKey } from "../../lib/machine/machine-fragment";
-import { pinningCode } from "../../lib/machine/software/repository-files";
+import { isPinned, pinningCode } from "../../lib/machine/software/repository-files";
 import { Vendor, VENDORS } from "../../lib/machine/software/vendors";
 import { Failure } from "../failure";
 import { SHORT_COMMAND } from "../launcher";
@@ -28,9 +28,7 @@ function movedUrl(key: SigningKey): string | undefined {
 
 /** The problem of a key that machines download without a fingerprint. */
 export function unpinnedKey(key: SigningKey, fingerprint: string): Failure | undefined {
-  return key.kind === "url" && key.fingerprints === undefined
-    ? new Failure(`${fingerprint} is not pinned`, verifyAndPin(key, [{ fingerprint }]))
-    : undefined;
+  return isPinned(key) ? undefined : new Failure(`${fingerprint} is not pinned`, verifyAndPin(key, [{ fingerprint }]));
 }
 
 /** The problem of locked files whose signer the stack no longer pins. */

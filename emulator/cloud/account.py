@@ -31,7 +31,7 @@ def answer(request: Request, machine: LocalInstance | None = None) -> Response:
 
 
 def stand_in_secret(name: str, machine: LocalInstance | None) -> Response | None:
-    """Terraform must still learn that a parameter which it manages does not exist, and machines that one of create-secrets is missing."""
+    """Terraform must still learn that a parameter which it manages does not exist, and machines that a generated one is missing."""
     if name in needs["secrets"].get("created", []) or (machine is None and name not in needs["secrets"].get("lookedUp", [])):
         return None
     value = throwaway.secret(name)

@@ -36,7 +36,7 @@ import { warnAboutSingleAgent } from "./single-agent";
  * It only composes the other constructs. It takes the options of each part, and exposes each part. Pools and applications that you create
  * yourself, with `masters` or `marathon`, get the same protection. If you create `nodes` for a pool, use the cluster as their scope.
  *
- * Run `mesos-constructs create-secrets` before the first deployment, and after you add a part. In a project from `init`, `npm run deploy` does.
+ * The deployment creates the cluster's passwords and certificates in the Parameter Store. They are not in Terraform's state, and a destroy leaves them.
  *
  * @example
  * const cluster = new MesosCluster(stack, "Cluster", { name: "prod", alarmActions: ["arn:aws:sns:eu-west-1:123456789012:on-call"] });

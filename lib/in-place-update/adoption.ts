@@ -4,6 +4,7 @@ import { HealthCheck } from "../machine/health-check";
 import { Repository } from "../machine/machine-fragment";
 import { MachineConfig } from "../machine/merge";
 import { HIDDEN_BY_SANDBOX, READ_ONLY_IN_SANDBOX } from "../machine/services/sandbox";
+import { pinnedKeyFiles } from "../machine/software/pinned-keys";
 import { renderRepository } from "../machine/software/repository-files";
 import { heredoc, keyCommands, putFile, shellFunction, table } from "./commands";
 
@@ -41,14 +42,21 @@ export function adoptionCommands(machine: MachineConfig, definitions?: string): 
     ...(java === undefined ? [] : [`[ -x /usr/bin/java ] || echo '${java} * 0' >> "$NEW/packages"`]),
   ];
   const keys = [];
+  const needs = [];
   for (const repository of repositories) {
     const { files, download } = renderRepository(repository, operatingSystem);
-    const ifNeeded = `if needs_repository ${files.at(-1)?.path ?? ""} ${packagesIn(repository).map(shellQuote).join(" ")}; then`;
+    const need = `needs_repository ${files.at(-1)?.path ?? ""} ${packagesIn(repository).map(shellQuote).join(" ")}`;
+    const ifNeeded = `if ${need}; then`;
+    needs.push(need);
     const keyPlace = download === undefined ? [] : [`echo ${download.path} >> "$NEW/places"`];
     staging.push(ifNeeded, ...files.map(putFile), ...keyPlace, "fi");
     if (download !== undefined) {
       keys.push(ifNeeded, ...keyCommands(download), "fi");
     }
+  }
+  const verifier = pinnedKeyFiles(repositories, operatingSystem).map(putFile);
+  if (verifier.length > 0) {
+    staging.push(`if ${needs.join(" || ")}; then`, ...verifier, "fi");
   }
   return { staging, keys };
 }

@@ -7,6 +7,7 @@ import { renderSecrets } from "./secrets/secret-files";
 import { UNITS } from "./services/restart-triggers";
 import { unpackers } from "./software/archive-formats";
 import { dcosFiles, fetchArguments, isFromDcos } from "./software/dcos-packages";
+import { pinnedKeyFiles } from "./software/pinned-keys";
 import { isRelease } from "./software/releases";
 import { aptPreferences, KeyDownload, renderRepository, usesApt } from "./software/repository-files";
 
@@ -35,6 +36,7 @@ function collectFiles(machine: MachineConfig): MachineFile[] {
   const { units, dropIns } = operatingSystem._hasUpstart ? { units: [], dropIns: [] } : allUnits(machine, secrets);
   const files: MachineFile[] = [
     ...machine.repositories.flatMap((repository) => renderRepository(repository, operatingSystem).files),
+    ...pinnedKeyFiles(machine.repositories, operatingSystem),
     ...(usesApt(operatingSystem) ? aptPreferences(machine.packages, machine.unwantedPackages) : []),
     ...needrestartSettings(machine),
     ...machine.files,

@@ -40,7 +40,7 @@ function missingMirror(nodes: INodes): WarningDetails | undefined {
   return (
     vendor && {
       id: "scaling-without-mirror",
-      what: `autoscaling pools cannot add or replace a machine while ${vendor.packages} is down or its key has expired`,
+      what: `autoscaling pools cannot add or replace a machine while ${vendor.packages} is down`,
       fix: `run \`${COMMAND} mirror s3://BUCKET/PREFIX\`, and add a SoftwareMirror to the stack`,
     }
   );

@@ -25,7 +25,8 @@ export interface RepositoryKeyOptions {
   /**
    * Fingerprints of the primary keys that can sign the repository, as printed by `gpg --show-keys`. Spaces are allowed.
    *
-   * Machines trust only these keys and their subkeys. On a mismatch, the boot or update stops before it starts any service.
+   * Machines trust only these keys and their subkeys. On a mismatch, the boot or update stops before it starts any service. They accept a
+   * pinned key after its date, but not after its revocation.
    *
    * On Ubuntu before 22.04, CentOS, and RHEL, list every key in the key file. rpm keeps trusting earlier keys until you run `rpm -e
    * gpg-pubkey-ID`.
@@ -35,7 +36,11 @@ export interface RepositoryKeyOptions {
   readonly fingerprints?: string[];
 }
 
-/** The OpenPGP key that signs a package repository. Machines do not install packages if the signature of their repository is invalid. */
+/**
+ * The OpenPGP key that signs a package repository. Machines do not install packages if the signature of their repository is invalid.
+ *
+ * A key in the stack, or one with `fingerprints`, is pinned. Machines accept it even if it has expired.
+ */
 export class RepositoryKey {
   /**
    * A key as text. Machines need no other address than the repository's.

@@ -67,7 +67,7 @@ async function boot(): Promise<string> {
     await local(["up", "--yes"], { shows: true });
     return "real Mesos, from its vendor";
   } catch (error) {
-    if (!/cannot pull the image \S*ubuntu|cannot download|signing key has expired/.test((error as Error).message)) {
+    if (!/cannot pull the image \S*ubuntu|cannot download/.test((error as Error).message)) {
       throw error;
     }
   }

@@ -14,28 +14,15 @@ import { Package } from "../../../lib/machine/machine-fragment";
 import { isInS3 } from "../../../lib/machine/software/s3-downloads";
 import { AwsCli, TRANSFER_SECONDS } from "../../aws/aws-cli";
 import { getOrCreate } from "../../collections";
-import { COMMAND, SHORT_COMMAND } from "../../launcher";
+import { SHORT_COMMAND } from "../../launcher";
 import { askFor, downloadWithProgress, fetchBytes, RemoteFile, verifyChecksum } from "../../software/download";
-import { day, hasExpired, Key, longestValid } from "../../software/keyring";
+import { day, hasExpired, longestValid } from "../../software/keyring";
 import { selectPackage, withDependencies } from "../../software/package-index";
 import { unpinnedKey } from "../../software/pins";
 import { withChecksum } from "../../software/releases";
 import { Repositories } from "../../software/repositories";
 import { mapConcurrently, withFolder } from "../../subprocess/subprocess";
 import { fault, notTried, ok, Row, Verdict, verdictOf, warning } from "./findings";
-
-/** Leaves time to make a mirror. */
-const WARNING_MILLISECONDS = 30 * 86_400_000;
-
-const MIRROR_IT = `run \`${SHORT_COMMAND} mirror\``;
-
-/** The advice for an expired key. A user who deploys may never have read about mirrors. */
-const IF_EXPIRED = {
-  whole: `${MIRROR_IT} with --allow-expired-keys, and add a SoftwareMirror`,
-  quick:
-    `create a bucket, run \`${COMMAND} mirror s3://BUCKET/PREFIX --allow-expired-keys\`, ` +
-    'and add `new SoftwareMirror(stack, "Mirror")` to the stack',
-};
 
 /** Questions without a download are cheap, and a silent server must not hold up the others. */
 const QUICK_CONCURRENCY = 12;
@@ -100,12 +87,14 @@ export class SoftwareChecks {
   private async key(source: PackageSource): Promise<Verdict> {
     const { key, kind } = source.repository;
     const best = longestValid((await this.repositories.keyring(source)).trusted.filter(({ isRevoked }) => !isRevoked));
-    const verdict = lifetimeOf(best.fingerprint, best, IF_EXPIRED[this.depth]);
-    if (verdict.result === "failed" && kind === "yum") {
-      return warning(`${verdict.detail}, which rpm ignores`, `${MIRROR_IT} with --allow-expired-keys`);
-    }
     const unpinned = unpinnedKey(key, best.fingerprint);
-    return verdict.result === "ok" && unpinned !== undefined ? warning(unpinned.what, unpinned.fix) : verdict;
+    if (unpinned === undefined) {
+      return ok(`${best.fingerprint} is pinned, and is not revoked`);
+    }
+    // rpm ignores the dates of all keys.
+    return kind === "apt" && hasExpired(best)
+      ? fault(`${unpinned.what}, and expired on ${day(best.expires)}`, unpinned.fix)
+      : warning(unpinned.what, unpinned.fix);
   }
 
   private async index(source: PackageSource): Promise<Verdict> {
@@ -115,13 +104,15 @@ export class SoftwareChecks {
     }
     // The row of the key has its own end, but a subkey can end earlier.
     const { trusted } = await this.repositories.keyring(source);
-    const ofSigner = lifetimeOf(`the signing key of ${signature.signedBy}`, signature, IF_EXPIRED[this.depth]);
-    const isReported = day(longestValid(trusted).expires) === day(signature.expires);
-    if (ofSigner.result !== "ok" && !isReported) {
-      return ofSigner;
+    const unpinned = unpinnedKey(source.repository.key, signature.signedBy);
+    if (unpinned !== undefined && hasExpired(signature) && !hasExpired(longestValid(trusted))) {
+      return fault(`${unpinned.what}, and its signing key expired on ${day(signature.expires)}`, unpinned.fix);
     }
     return signature.usesSha1
-      ? warning("its signature uses SHA-1, which apt 1.4 and later reject", `${MIRROR_IT}, and add a SoftwareMirror`)
+      ? warning(
+          "its signature uses SHA-1, which apt 1.4 and later reject",
+          `run \`${SHORT_COMMAND} mirror\`, and add a SoftwareMirror`,
+        )
       : ok(`signed by ${signature.signedBy}`);
   }
 
@@ -188,19 +179,6 @@ export class SoftwareChecks {
   private once(identity: unknown, attempt: () => Promise<Verdict>): Promise<Verdict> {
     return getOrCreate(this.verdicts, JSON.stringify(identity), () => verdictOf(attempt));
   }
-}
-
-function lifetimeOf(name: string, key: Pick<Key, "expires">, ifExpired: string): Verdict {
-  const { expires } = key;
-  if (expires === undefined) {
-    return ok(`${name} does not expire`);
-  }
-  if (hasExpired(key)) {
-    return fault(`${name} expired on ${day(expires)}`, ifExpired);
-  }
-  return expires.getTime() < Date.now() + WARNING_MILLISECONDS
-    ? warning(`${name} expires on ${day(expires)}`, `${MIRROR_IT}, and add a SoftwareMirror`)
-    : ok(`${name} is valid until ${day(expires)}`);
 }
 
 /** Only a complete download shows whether a file has changed. */

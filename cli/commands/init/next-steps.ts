@@ -1,4 +1,3 @@
-import { VENDORS } from "../../../lib/machine/software/vendors";
 import { LAUNCHER } from "../../launcher";
 import { cdkFor, CDKTN_NODE, MACHINES_OUTPUT } from "../../scaffold/scaffold";
 import { columns } from "../../terminal/output";
@@ -15,17 +14,15 @@ const COMMANDS = [
   [`${LAUNCHER} local up`, "boot the cluster on this computer, without AWS"],
   [`${LAUNCHER} check`, "check the synthesized stack's software, and your account"],
   ["npm run diff", "show the plan, and change nothing"],
-  ["npm run deploy", "create the secrets in AWS, show the plan, and ask"],
+  ["npm run deploy", "show the plan, ask, and deploy"],
   [`${LAUNCHER} status`, "show the deployed cluster's health"],
   ["npm run output", "show the deployed cluster's addresses"],
   ["npm run destroy", "delete the cluster"],
 ];
 
 /** The last output of the command. */
-export function nextSteps(choices: Choices, nodeVersion: string, now = new Date()): string {
-  return choices.team === undefined
-    ? clusterSteps(choices, nodeVersion) + expiredKey(now)
-    : teamSteps(choices.team, choices, nodeVersion);
+export function nextSteps(choices: Choices, nodeVersion: string): string {
+  return choices.team === undefined ? clusterSteps(choices, nodeVersion) : teamSteps(choices.team, choices, nodeVersion);
 }
 
 function teamSteps(team: string, { name, region }: Choices, nodeVersion: string): string {
@@ -72,18 +69,6 @@ Terraform's state will be the file terraform.${name}.tfstate, which git ignores.
 Keep it safe, or add a backend such as S3Backend before you deploy. A team needs a backend.
 
 ${cost}`;
-}
-
-function expiredKey(now: Date): string {
-  const { keyExpires } = VENDORS.clusterd;
-  if (keyExpires === undefined || now.toISOString().slice(0, 10) <= keyExpires) {
-    return "";
-  }
-  return `
-
-The last known signing key of the Mesos packages expired on ${keyExpires}. Unless the vendor has renewed it,
-your deployment will stop before it creates a machine. To find out, synthesize the stack, and run ${LAUNCHER} check.
-If the key is still expired, install from a mirror: ${PACKAGE}/docs/software.md#if-a-vendors-key-has-expired`;
 }
 
 function installedCdk(nodeVersion: string): string {

@@ -24,7 +24,7 @@ export function mirrorCommand(): Command {
     )
     .argument("<location>", "an existing bucket and a prefix, such as s3://example-software/mesos")
     .argument(...STACKS_ARGUMENT)
-    .option("--allow-expired-keys", "accept signatures of pinned keys that have expired, and indexes after their Valid-Until")
+    .option("--allow-expired-indexes", "accept a repository's index after its Valid-Until")
     .option("--update", "replace locked packages with the versions that the vendors have today")
     .action((location: string, names: string[], _, command: Command) =>
       mirrorStacks(location.replace(/\/+$/, ""), names, command.optsWithGlobals()),

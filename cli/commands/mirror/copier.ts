@@ -25,7 +25,6 @@ export class Copier {
     private readonly staging: Staging,
     private readonly repositories: Repositories,
     private readonly requirements: readonly Requirement[],
-    private readonly allowExpiredKeys: boolean,
   ) {}
 
   /**
@@ -91,12 +90,6 @@ export class Copier {
       if (unpinned !== undefined && !this.warnings.has(unpinned.message)) {
         this.warnings.add(unpinned.message);
         printError(`warning: ${unpinned.message}`);
-      }
-      if (hasExpired(signature) && !this.allowExpiredKeys) {
-        throw new Failure(
-          `the key ${signature.signedBy} expired on ${day(signature.expires)}`,
-          "ask the vendor to renew it, or accept it with --allow-expired-keys",
-        );
       }
       const { name, version, url, checksum } = each;
       const sha256 = source.repository.kind === "apt" ? checksum : await checksumOf(await download());

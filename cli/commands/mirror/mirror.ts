@@ -12,7 +12,7 @@ import { confirmDistribution } from "./distribution";
 import { Staging } from "./staging";
 
 export interface MirrorOptions {
-  readonly allowExpiredKeys?: boolean;
+  readonly allowExpiredIndexes?: boolean;
   /** Whether to select the locked packages again. */
   readonly update?: boolean;
 }
@@ -26,12 +26,12 @@ export async function mirror(
   machines: readonly SoftwareList[],
   staging: Staging,
   { file, lock }: { readonly file: string; readonly lock: Lock },
-  { allowExpiredKeys = false, update = false }: MirrorOptions,
+  { allowExpiredIndexes = false, update = false }: MirrorOptions,
 ): Promise<string[]> {
   const all = [...new Map(machines.flatMap(requirementsOf).map((each) => [JSON.stringify(each), each])).values()];
   const requirements = [...new Map(all.map((each) => [each.key, each])).values()];
-  const repositories = new Repositories(allowExpiredKeys);
-  const copier = new Copier(staging, repositories, requirements, allowExpiredKeys);
+  const repositories = new Repositories(allowExpiredIndexes);
+  const copier = new Copier(staging, repositories, requirements);
 
   const entries = { ...lock.entries };
   const problems: string[] = [];

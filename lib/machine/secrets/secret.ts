@@ -3,7 +3,7 @@ import { TOKEN } from "../../core/tokens";
 import { HIDDEN_BY_SANDBOX } from "../services/sandbox";
 import { isUnresolved } from "../unresolved";
 
-/** How `create-secrets` creates a parameter. It stores the key of a CA as `<name>-key`, and that of a certificate as `private-key` beside it. */
+/** How a deployment creates a parameter. It stores the key of a CA as `<name>-key`, and that of a certificate as `private-key` beside it. */
 export type SecretRecipe =
   | { readonly kind: "password" }
   | { readonly kind: "authority" }
@@ -175,7 +175,7 @@ export class Secret {
   }
 
   /**
-   * A parameter that `create-secrets` creates.
+   * A parameter that the deployment creates.
    * @internal
    */
   public static _generated(name: string, recipe: SecretRecipe, kmsKeyArn?: string): Secret {

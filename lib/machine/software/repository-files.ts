@@ -53,12 +53,28 @@ export function renderRepository(repository: Repository, os: OperatingSystem): R
   return repository.kind === "apt" ? aptRepository(repository, os) : yumRepository(repository);
 }
 
+/** Whether the stack decides which keys can sign, and not a server. The date of such a key does not count. */
+export function isPinned(key: SigningKey): boolean {
+  return key.kind !== "url" || key.fingerprints !== undefined;
+}
+
+/** apt 1.0 lacks signed-by, and trusts each key for all repositories. */
+function hasGlobalKeys(os: OperatingSystem): boolean {
+  return os.codename === "trusty";
+}
+
+/** apt 1.2 reads only binary keys. Later versions also read armored text, and select keys of a file by fingerprint. */
+function hasBinaryKeys(os: OperatingSystem): boolean {
+  return hasGlobalKeys(os) || os.codename === "xenial";
+}
+
+/** The file with the key of an apt repository. */
+export function aptKeyPath(name: string, os: OperatingSystem): string {
+  return `/etc/apt/${hasGlobalKeys(os) ? "trusted.gpg.d" : "keyrings"}/${name}.${hasBinaryKeys(os) ? "gpg" : "asc"}`;
+}
+
 function aptRepository({ name, uri, suite, components, key }: AptRepository, os: OperatingSystem): RenderedRepository {
-  // apt 1.0 lacks signed-by, and trusts each key for all repositories.
-  const isGlobal = os.codename === "trusty";
-  // apt 1.2 reads only binary keys. Later versions also read armored text, and select keys of a file by fingerprint.
-  const binary = isGlobal || os.codename === "xenial";
-  const path = `/etc/apt/${isGlobal ? "trusted.gpg.d" : "keyrings"}/${name}.${binary ? "gpg" : "asc"}`;
+  const [isGlobal, binary, path] = [hasGlobalKeys(os), hasBinaryKeys(os), aptKeyPath(name, os)];
   const fingerprints = key.kind === "url" ? key.fingerprints?.join(",") : undefined;
   const signers = binary || fingerprints === undefined ? path : `${path},${fingerprints}`;
   const line = ["deb", ...(isGlobal ? [] : [`[signed-by=${signers}]`]), uri, suite, ...components].join(" ");

@@ -5,8 +5,6 @@ export interface Vendor {
   readonly key: string;
   /** Fingerprint of the primary key. It stays the same when the vendor extends the key or adds a subkey. */
   readonly fingerprint: string;
-  /** Last day of the key, when this list was last checked. Vendors renew keys at the same address. */
-  readonly keyExpires?: string;
   /** Last year in which the vendor served the packages. */
   readonly servedUntil?: number;
 }
@@ -19,7 +17,6 @@ export const VENDORS = vendors({
     packages: "https://rpm.aventer.biz",
     key: "https://www.aventer.biz/assets/support_aventer.asc",
     fingerprint: "BA227EBC312D2E43498A533963F8CEE149ACA59E",
-    keyExpires: "2026-09-28",
   },
   mesosphere: {
     packages: "https://repos.mesosphere.com",
@@ -46,33 +43,28 @@ export const VENDORS = vendors({
     packages: "https://repos.influxdata.com",
     key: "https://repos.influxdata.com/influxdata-archive.key",
     fingerprint: "24C975CBA61A024EE1B631787C3D57159FC2F927",
-    keyExpires: "2029-01-17",
   },
   /** The signing subkey as a key, for apt before 1.4 and rpm before 4.13, which ignore subkeys. */
   telegrafWithoutSubkeys: {
     packages: "https://repos.influxdata.com",
     key: "https://repos.influxdata.com/influxdata-archive_compat-exp2029.key",
     fingerprint: "AC10D7449F343ADCEFDDC2B6DA61C26A0585BD3B",
-    keyExpires: "2029-01-17",
   },
   /** The same for .rpm packages up to 1.37.0. Their signatures stay valid, because rpm 4.11 ignores the date of a key. */
   telegrafBefore2026: {
     packages: "https://repos.influxdata.com",
     key: "https://repos.influxdata.com/influxdata-archive_compat.key",
     fingerprint: "9D539D90D3328DC7D6C8D3B9D8FF8E1F7DF8B07E",
-    keyExpires: "2026-01-17",
   },
   jenkinsForApt: {
     packages: "https://pkg.jenkins.io/debian-stable",
     key: "https://pkg.jenkins.io/debian-stable/jenkins.io-2026.key",
     fingerprint: "5E386EADB55F01504CAE8BCF7198F4B714ABFC68",
-    keyExpires: "2028-12-21",
   },
   jenkinsForYum: {
     packages: "https://pkg.jenkins.io/rpm-stable",
     key: "https://pkg.jenkins.io/rpm-stable/jenkins.io-2026.key",
     fingerprint: "5E386EADB55F01504CAE8BCF7198F4B714ABFC68",
-    keyExpires: "2028-12-21",
   },
   sysdig: {
     packages: "https://download.sysdig.com/stable",

@@ -26,7 +26,7 @@ export interface ClosedClusterOptions {
   readonly parameters?: string;
 
   /**
-   * Literal ARN of the KMS key for the secrets that `create-secrets` creates. Machines get permission to decrypt with it. Existing secrets
+   * Literal ARN of the KMS key for the secrets that the deployment creates. Machines get permission to decrypt with it. Existing secrets
    * keep their key.
    *
    * @default - `kmsKeyArn` of the masters' machines or of `MachineDefaults`, or the key that AWS manages

@@ -84,7 +84,7 @@ export function signedCertificate(
 /** Certificates in Systems Manager. */
 export interface StoredCertificates {
   readonly prefix: string;
-  /** Whether `create-secrets` creates them. */
+  /** Whether the deployment creates them. */
   readonly isGenerated: boolean;
   /** The key of generated certificates. */
   readonly kmsKeyArn?: string;

@@ -160,7 +160,7 @@ export class AwsMachines {
     }
   }
 
-  /** Lets the machines read only these secrets, and lists the generated ones for `create-secrets`. */
+  /** Lets the machines read only these secrets, and lists the generated ones for the step that creates them. */
   public allowSecrets(secrets: readonly SecretReference[], pool?: SecretList["pool"]): void {
     this.instanceProfile.allowSecrets(
       pool === undefined ? secrets : secrets.map((secret) => ofEveryMachine(secret, pool.prefix)),

@@ -78,7 +78,7 @@ export interface MachineDefaultsProps extends CommonMachineOptions {
 
   /**
    * Signing keys that vendors have replaced, by the vendor's name in the reference, such as `{ clusterd: { fingerprints: ["..."] } }`. `check`
-   * prints the value to set. They merge with the keys of outer scopes, and the innermost key wins. Machines still refuse an expired key.
+   * prints the value to set. They merge with the keys of outer scopes, and the innermost key wins. Machines ignore the date of a pinned key.
    *
    * @default - the keys of outer scopes, or the keys that this version of the library pins
    */

@@ -23,6 +23,7 @@ PURPOSES = [
     (r".*(limit-logs|log-limit)", "limits the size of Mesos' logs"),
     (r".*[/-]handover(\.conf)?$", "removes a master from ZooKeeper after its exit"),
     (r"/etc/apt/preferences", "keeps the versions of the packages"),
+    (r"/etc/apt/.*mesos-constructs-gpgv$", "lets apt accept a pinned key that has expired"),
     (r"/etc/systemd/system/[^/]*\.d/", "a setting of the service"),
     (r"/usr/local/lib/systemd/system/|/etc/init/", "the library starts the service with its own unit"),
     (r"/usr/local/", "a program of the library"),

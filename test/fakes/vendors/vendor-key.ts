@@ -34,12 +34,48 @@ export class VendorKey {
     return readFileSync(join(this.home, "openpgp-revocs.d", `${this.fingerprint}.rev`), "utf8").replace(/^[^]*^:-/m, "-");
   }
 
+  /** A form with its revocation in the place where gpg exports it. */
+  public revoked(form: string): string {
+    return exportedAfter((gpg) => gpg(["--import"], form + this.revocation));
+  }
+
+  /** The expired form of a key that signs with a subkey, with a revocation of that subkey. */
+  public withRevokedSubkey(): string {
+    const secret = this.gpg(["--armor", "--export-secret-keys"]);
+    return exportedAfter((gpg) => {
+      gpg(["--import"], secret);
+      gpg(["--faked-system-time", "20200104T120000!", "--quick-set-expire", this.fingerprint, "20210101T120000", "*"]);
+      gpg(["--command-fd", "0", "--edit-key", this.fingerprint], "key 1\nrevkey\ny\n0\n\ny\nsave\n");
+    });
+  }
+
   public gpg(args: readonly string[], input?: string): string {
-    return output("gpg", ["--homedir", this.home, "--batch", "--quiet", "--passphrase", "", ...args], { input });
+    return gpgIn(this.home)(args, input);
   }
 
   public remove(): void {
-    output("gpgconf", ["--homedir", this.home, "--kill", "all"]);
-    rmSync(this.home, { recursive: true, force: true });
+    removeHome(this.home);
   }
+}
+
+type Gpg = (args: readonly string[], input?: string) => string;
+
+function gpgIn(home: string): Gpg {
+  return (args, input) => output("gpg", ["--homedir", home, "--batch", "--quiet", "--passphrase", "", ...args], { input });
+}
+
+/** Uses a separate keyring, so that the vendor's own key can still sign. */
+function exportedAfter(change: (gpg: Gpg) => void): string {
+  const home = mkdtempSync(join(tmpdir(), "gpg-"));
+  try {
+    change(gpgIn(home));
+    return gpgIn(home)(["--armor", "--export"]);
+  } finally {
+    removeHome(home);
+  }
+}
+
+function removeHome(home: string): void {
+  output("gpgconf", ["--homedir", home, "--kill", "all"]);
+  rmSync(home, { recursive: true, force: true });
 }
