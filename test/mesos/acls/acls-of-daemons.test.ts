@@ -44,8 +44,7 @@ function warnings(stack: ReturnType<typeof masters>): string[] {
   return stack.node
     .findAll()
     .flatMap(({ node }) => node.metadata.filter(({ type }) => type === "@cdktf/warn"))
-    .map(({ data }) => String(data))
-    .filter((text) => !text.endsWith("[ack: open-cluster]"));
+    .map(({ data }) => String(data));
 }
 
 test("writes the ACLs of masters and of agents to separate flag files", () => {

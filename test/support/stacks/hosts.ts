@@ -28,6 +28,5 @@ export function infos(stack: TerraformStack): string[] {
     .findAll()
     .flatMap(({ node }) =>
       node.metadata.filter(({ type }) => type === "@cdktf/info").map(({ data }) => `${node.path}: ${String(data)}`),
-    )
-    .filter((note) => !note.includes("without `security`"));
+    );
 }
