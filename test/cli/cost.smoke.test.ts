@@ -8,7 +8,17 @@ import { SsmParameter } from "@cdktf/provider-aws/lib/ssm-parameter";
 import { TerraformHclModule, TerraformResource, TerraformStack, TerraformVariable } from "cdktf";
 import { estimate } from "../../cli/commands/cost/estimate";
 import { priceOf } from "../../cli/commands/cost/prices";
-import { AgentScaling, ArchiveBuilder, Capacity, MachineImage, NodeGroup, NodePool, OperatingSystem, Size } from "../../lib";
+import {
+  AgentScaling,
+  ArchiveBuilder,
+  Capacity,
+  MachineAccess,
+  MachineImage,
+  NodeGroup,
+  NodePool,
+  OperatingSystem,
+  Size,
+} from "../../lib";
 import { AutoScalingNodes } from "../../lib/nodes/auto-scaling/auto-scaling-nodes";
 import { newNetwork, newStack } from "../support/cluster";
 import { Project } from "../support/projects/project";
@@ -127,7 +137,11 @@ test("lists the CPU credits of each instance that can buy them", () => {
 test("lists what AWS bills besides the types of resources", () => {
   const { withoutPrice } = items((stack) => {
     const network = newNetwork(stack);
-    const rhel = { operatingSystem: OperatingSystem.RHEL_7, image: MachineImage.ami("ami-1") };
+    const rhel = {
+      operatingSystem: OperatingSystem.RHEL_7,
+      image: MachineImage.ami("ami-1"),
+      access: MachineAccess.systemsManager(),
+    };
     new NodePool(stack, "Pool", { network, size: 4, monitoring: true, ...rhel });
     const scaling = AgentScaling.between(1, 5);
     new AutoScalingNodes(stack, "Scaling", { network, hostnamePrefix: "scaling", scaling, drainSeconds: 60, monitoring: true });

@@ -7,6 +7,7 @@ import {
   MachineImage,
   MachineOptions,
   MarathonService,
+  MarathonServiceProps,
   MesosAgentPool,
   MesosAgentPoolProps,
   MesosMasters,
@@ -19,6 +20,7 @@ import { newNetwork } from "../support/cluster";
 export interface DeployedProps extends MachineOptions {
   readonly nodes?: number;
   readonly masters?: Partial<MesosMastersProps>;
+  readonly marathon?: Partial<MarathonServiceProps>;
   readonly agents?: Partial<MesosAgentPoolProps>;
   /** The stack of the agents, if it is a different one. */
   readonly agentsIn?: (stack: TerraformStack) => TerraformStack;
@@ -33,7 +35,7 @@ export const MACHINES = {
 
 /** Three machines with ZooKeeper, masters, and Marathon, and four agents. */
 export const deployed =
-  ({ nodes: size = 3, masters: ofMasters, agents, agentsIn = (same) => same, ...options }: DeployedProps = {}) =>
+  ({ nodes: size = 3, masters: ofMasters, marathon, agents, agentsIn = (same) => same, ...options }: DeployedProps = {}) =>
   (stack: TerraformStack): void => {
     const machines = { ...MACHINES, ...options };
     const nodes = new NodeGroup(stack, "Node", { network: newNetwork(stack), size, ...machines });
@@ -43,7 +45,8 @@ export const deployed =
       security: ClusterSecurity.open(),
       ...ofMasters,
     });
-    new MarathonService(stack, "Marathon", { masters });
+    // Without the proxy for Traefik, the machines have the same three services in all tests.
+    new MarathonService(stack, "Marathon", { masters, readyForSecrets: false, ...marathon });
     const { backup: _, ...ofAgents } = machines;
     new MesosAgentPool(agentsIn(stack), "Agents", { masters, size: 4, ...ofAgents, ...agents });
   };
@@ -56,7 +59,7 @@ export function withoutAgents(stack: TerraformStack): MesosMasters {
     zooKeeper: new ZooKeeperEnsemble(stack, "ZooKeeper", { nodes }),
     security: ClusterSecurity.open(),
   });
-  new MarathonService(stack, "Marathon", { masters });
+  new MarathonService(stack, "Marathon", { masters, readyForSecrets: false });
   return masters;
 }
 

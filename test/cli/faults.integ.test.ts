@@ -4,8 +4,6 @@ import { certificatesIn, isSignedBy } from "../../cli/secrets/certificates";
 import {
   AgentScaling,
   ClusterSecurity,
-  MachineAccess,
-  MachineImage,
   MarathonService,
   MesosAgentPool,
   MesosMasters,
@@ -29,7 +27,7 @@ import {
 } from "../support/faults/fault-scenarios";
 import { namesOf, violationsAt } from "../support/faults/invariants";
 import { IS_LONG_RUN } from "../support/long-run";
-import { addWorkers, withWorkers } from "./deployed-stack";
+import { addWorkers, MACHINES, withWorkers } from "./deployed-stack";
 import { addMachine, download, HOST, sha256 } from "./software/vendor-stack";
 
 const AUTHORITY = "/c/tls/authority";
@@ -261,13 +259,12 @@ describe("in a hardened cluster", () => {
 
   beforeAll(async () => {
     const deployed = cluster.deploy((stack) => {
-      const options = { access: MachineAccess.ssh({ strictHostKeyChecking: false }), image: MachineImage.ami("ami-1") };
-      const zooKeeper = new ZooKeeperEnsemble(stack, "Zk", { network: newNetwork(stack), ...options });
+      const zooKeeper = new ZooKeeperEnsemble(stack, "Zk", { network: newNetwork(stack), ...MACHINES });
       const security = ClusterSecurity.closed({ parameters: "/c" });
       const masters = new MesosMasters(stack, "Masters", { zooKeeper, nodes: zooKeeper.nodes, security });
       new MarathonService(stack, "Marathon", { masters });
       addWorkers(masters, { scaling: AgentScaling.between(1, 5) });
-      new MesosAgentPool(stack, "Agents", { masters, size: 2, ...options });
+      new MesosAgentPool(stack, "Agents", { masters, size: 2, ...MACHINES });
     });
     await generateSecrets(deployed, generated);
   });

@@ -31,7 +31,7 @@ const SHOP = [
 ];
 
 function fill(stack: TerraformStack, instances = 2): void {
-  withWorkers()(stack);
+  withWorkers({}, { marathon: { readyForSecrets: true } })(stack);
   const [masters, marathon] = ["Masters", "Marathon"].map((id) => stack.node.findChild(id)) as [MesosMasters, MarathonService];
   const metronome = new MetronomeService(stack, "Metronome", { masters });
   const secretEnv = { PASSWORD: Secret.unsafePlainText("first-value") };

@@ -2,22 +2,22 @@ import { App } from "cdktf";
 import * as lib from "../../../lib";
 import { FakeCluster } from "../../fakes/operations/fake-cluster";
 import { newNetwork, newStack } from "../../support/cluster";
+import { MACHINES } from "../deployed-stack";
 import { ADA, after, run } from "./operated-cluster";
 
 let cluster: FakeCluster;
 beforeAll(async () => {
   cluster = await FakeCluster.start();
   cluster.deploy((stack) => {
-    const machines = { access: lib.MachineAccess.ssh({ strictHostKeyChecking: false }), image: lib.MachineImage.ami("ami-1") };
     const network = newNetwork(stack);
-    const zk = new lib.NodeGroup(stack, "Zk", { network, size: 3, ...machines });
+    const zk = new lib.NodeGroup(stack, "Zk", { network, size: 3, ...MACHINES });
     const zooKeeper = new lib.ZooKeeperEnsemble(stack, "ZooKeeper", { nodes: zk });
     const main = newStack("main", App.of(stack));
-    const nodes = new lib.NodeGroup(main, "Node", { network, size: 3, ...machines });
+    const nodes = new lib.NodeGroup(main, "Node", { network, size: 3, ...MACHINES });
     const masters = new lib.MesosMasters(main, "Masters", { nodes, zooKeeper, security: lib.ClusterSecurity.open() });
-    const marathon = new lib.MarathonService(main, "Marathon", { masters });
-    new lib.MesosAgentPool(main, "Agents", { masters, size: 4, ...machines, docker: lib.DockerEngine.distribution() });
-    new lib.TraefikDiscovery(newStack("edge", App.of(stack)), "Traefik", { marathon, ...machines });
+    const marathon = new lib.MarathonService(main, "Marathon", { masters, readyForSecrets: false });
+    new lib.MesosAgentPool(main, "Agents", { masters, size: 4, ...MACHINES, docker: lib.DockerEngine.distribution() });
+    new lib.TraefikDiscovery(newStack("edge", App.of(stack)), "Traefik", { marathon, ...MACHINES });
   });
 });
 beforeEach(() => {

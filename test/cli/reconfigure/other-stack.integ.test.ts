@@ -1,11 +1,11 @@
 import { writeFileSync } from "fs";
 import { join } from "path";
 import { App } from "cdktf";
-import { MachineAccess, MachineImage, MesosAgentPool, MesosMasters, NodeGroup } from "../../../lib";
+import { MesosAgentPool, MesosMasters, NodeGroup } from "../../../lib";
 import { STAGE_PARAMETER } from "../../../lib/contracts/voters/stages";
 import { FakeCluster } from "../../fakes/operations/fake-cluster";
 import { newStack } from "../../support/cluster";
-import { deployed } from "../deployed-stack";
+import { deployed, MACHINES } from "../deployed-stack";
 
 test("`reconfigure workers` does not end the unfinished resize of the stack mesos", async () => {
   const cluster = await FakeCluster.start();
@@ -14,8 +14,7 @@ test("`reconfigure workers` does not end the unfinished resize of the stack meso
       deployed()(stack);
       const workers = newStack("workers", App.of(stack));
       const { network } = stack.node.findChild("Node") as NodeGroup;
-      const machines = { access: MachineAccess.ssh({ strictHostKeyChecking: false }), image: MachineImage.ami("ami-1") };
-      const nodes = new NodeGroup(workers, "Db", { network, size: 1, ...machines });
+      const nodes = new NodeGroup(workers, "Db", { network, size: 1, ...MACHINES });
       new MesosAgentPool(workers, "DbAgents", { masters: stack.node.findChild("Masters") as MesosMasters, nodes });
     });
     writeFileSync(join(cluster.project.folder, "cdktf.json"), JSON.stringify({ app: "true" }));

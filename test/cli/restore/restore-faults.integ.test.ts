@@ -1,7 +1,8 @@
-import { MachineAccess, MachineImage, ZooKeeperEnsemble } from "../../../lib";
+import { ZooKeeperEnsemble } from "../../../lib";
 import { FakeCluster } from "../../fakes/operations/fake-cluster";
 import { newNetwork } from "../../support/cluster";
 import { failEachRead } from "../../support/faults/failing-reads";
+import { MACHINES } from "../deployed-stack";
 
 const snapshotIds = { "zk-1": "snap-00000001", "zk-2": "snap-00000002", "zk-3": "snap-00000003" };
 const EVENTS = ["terminate-instances", "wait", ...[1, 2, 3].flatMap(() => ["create-tags", "delete-tags"]), "rm"];
@@ -11,8 +12,7 @@ let cluster: FakeCluster;
 beforeAll(async () => {
   cluster = await FakeCluster.start();
   const machines = {
-    access: MachineAccess.ssh({ strictHostKeyChecking: false }),
-    image: MachineImage.ami("ami-1"),
+    ...MACHINES,
     hostnamePrefix: "zk",
   };
   cluster.deploy(

@@ -1,18 +1,9 @@
-import {
-  ClusterSecurity,
-  JenkinsMesos,
-  MachineAccess,
-  MachineImage,
-  MesosMasters,
-  NodeGroup,
-  Secret,
-  ZooKeeperEnsemble,
-} from "../../../lib";
+import { ClusterSecurity, JenkinsMesos, MesosMasters, NodeGroup, Secret, ZooKeeperEnsemble } from "../../../lib";
 import { FakeCluster } from "../../fakes/operations/fake-cluster";
 import { STATE_METADATA } from "../../fakes/operations/fake-terraform";
 import { FakeVolumes } from "../../fakes/operations/fake-volumes";
 import { newNetwork } from "../../support/cluster";
-import { deployed } from "../deployed-stack";
+import { deployed, MACHINES } from "../deployed-stack";
 import { followStatus, RESTORE, SERVICES, startEmpty, statusOf, stepsOf } from "./lost-quorum";
 
 const [DATA, OLD] = [
@@ -274,7 +265,7 @@ test("five voters get no step that starts survivors beside empty members", async
   expect(await stepsOf(cluster)).toEqual([expect.stringMatching(/--survivor NAME`. NAME is the one of node-1, node-2 /), WAIT]);
 });
 
-const machines = { access: MachineAccess.ssh({ strictHostKeyChecking: false }), image: MachineImage.ami("ami-1"), backup: {} };
+const machines = { ...MACHINES, backup: {} };
 
 test("--empty leaves out an ensemble that has a backup", async () => {
   deploy((stack) => {

@@ -1,21 +1,13 @@
 import { readdirSync } from "fs";
 import { join } from "path";
-import {
-  ClusterSecurity,
-  ExistingHosts,
-  MachineAccess,
-  MachineImage,
-  MesosMasters,
-  OperatingSystem,
-  ZooKeeperEnsemble,
-} from "../../../lib";
+import { ClusterSecurity, ExistingHosts, MachineAccess, MesosMasters, OperatingSystem, ZooKeeperEnsemble } from "../../../lib";
 import { EARLY_CHECK_PROGRAM } from "../../../lib/contracts/stack/early-check";
 import { SECRETS_PROGRAM } from "../../../lib/contracts/stack/secrets-step";
 import { FakeCluster } from "../../fakes/operations/fake-cluster";
 import { change } from "../../fakes/operations/fake-terraform";
 import { FakeVolumes } from "../../fakes/operations/fake-volumes";
 import { newNetwork } from "../../support/cluster";
-import { deployed } from "../deployed-stack";
+import { deployed, MACHINES } from "../deployed-stack";
 import { DATABASE_WARNING, followStatus, RESTORE, SERVICES, startEmpty, statusOf, stepsOf } from "./lost-quorum";
 
 const DATA = [5, 5, 100];
@@ -246,18 +238,16 @@ test("five voters get the newest data of two survivors, for each service", async
   ]);
 });
 
-const machines = { access: MachineAccess.ssh({ strictHostKeyChecking: false }), image: MachineImage.ami("ami-1") };
-
 test("masters on dedicated machines keep running while ZooKeeper gets its data", async () => {
   deploy((stack) => {
     const network = newNetwork(stack);
-    const zooKeeper = new ZooKeeperEnsemble(stack, "Zk", { network, hostnamePrefix: "zk", ...machines });
+    const zooKeeper = new ZooKeeperEnsemble(stack, "Zk", { network, hostnamePrefix: "zk", ...MACHINES });
     new MesosMasters(stack, "Masters", {
       network,
       zooKeeper,
       hostnamePrefix: "master",
       security: ClusterSecurity.open(),
-      ...machines,
+      ...MACHINES,
     });
   });
   volumes.destroy("zk-1", "zk-3");
@@ -295,7 +285,7 @@ test("a survivor without `access` is stopped for its snapshot", async () => {
 test("existing hosts get the manual's steps, with the source of the copy", async () => {
   deploy((stack) => {
     const hosts = NODES.map((hostname, index) => ({ hostname, address: `10.0.0.${10 + index}` }));
-    const settings = { domainName: "example.internal", operatingSystem: OperatingSystem.DEBIAN_12, access: machines.access };
+    const settings = { domainName: "example.internal", operatingSystem: OperatingSystem.DEBIAN_12, access: MACHINES.access };
     new ZooKeeperEnsemble(stack, "Zk", { nodes: new ExistingHosts(stack, "Hosts", { hosts, ...settings }) });
   });
   cluster.machines.forEach((machine, index) => {

@@ -4,20 +4,11 @@ import { ClusterHealth } from "../../../cli/health/cluster-health";
 import { Operation } from "../../../cli/operation/operation";
 import { Guard } from "../../../cli/rolling/guard";
 import { DEFAULT_OUTPUT } from "../../../cli/stacks/stacks";
-import {
-  ClusterSecurity,
-  MachineAccess,
-  MachineImage,
-  MarathonService,
-  MesosAgentPool,
-  MesosMasters,
-  NodeGroup,
-  ZooKeeperEnsemble,
-} from "../../../lib";
+import { ClusterSecurity, MarathonService, MesosAgentPool, MesosMasters, NodeGroup, ZooKeeperEnsemble } from "../../../lib";
 import { FakeCluster } from "../../fakes/operations/fake-cluster";
 import { COMMANDS } from "../../fakes/operations/in-process";
 import { newNetwork } from "../../support/cluster";
-import { withWorkers } from "../deployed-stack";
+import { MACHINES, withWorkers } from "../deployed-stack";
 
 const WORKERS = ["ip-10-0-1-1", "ip-10-0-1-2", "ip-10-0-1-3"];
 const ALL_ENDED = WORKERS.map((name) => `terminate ${name}`);
@@ -141,7 +132,7 @@ test("while Marathon is down, only an agent that is not registered can be replac
 describe("on machines that voters share with agents", () => {
   beforeAll(() =>
     cluster.deploy((stack) => {
-      const options = { size: 3, access: MachineAccess.ssh({ strictHostKeyChecking: false }), image: MachineImage.ami("ami-1") };
+      const options = { size: 3, ...MACHINES };
       const nodes = new NodeGroup(stack, "Node", { network: newNetwork(stack), ...options });
       const masters = new MesosMasters(stack, "Masters", {
         nodes,

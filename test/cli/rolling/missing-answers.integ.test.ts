@@ -1,17 +1,17 @@
-import { ClusterSecurity, MachineAccess, MachineImage, MesosAgentPool, MesosMasters, ZooKeeperEnsemble } from "../../../lib";
+import { ClusterSecurity, MesosAgentPool, MesosMasters, ZooKeeperEnsemble } from "../../../lib";
 import { DriftingCluster } from "../../fakes/operations/drifting-cluster";
 import { encodeReport, FakeCluster } from "../../fakes/operations/fake-cluster";
 import { newNetwork } from "../../support/cluster";
+import { MACHINES } from "../deployed-stack";
 
 let cluster: FakeCluster;
 
 beforeAll(async () => {
   cluster = await FakeCluster.start();
   cluster.deploy((stack) => {
-    const options = { access: MachineAccess.ssh({ strictHostKeyChecking: false }), image: MachineImage.ami("ami-1") };
-    const zooKeeper = new ZooKeeperEnsemble(stack, "Zk", { network: newNetwork(stack), ...options });
-    const masters = new MesosMasters(stack, "Masters", { zooKeeper, security: ClusterSecurity.open(), ...options });
-    new MesosAgentPool(stack, "Agents", { masters, size: 1, ...options });
+    const zooKeeper = new ZooKeeperEnsemble(stack, "Zk", { network: newNetwork(stack), ...MACHINES });
+    const masters = new MesosMasters(stack, "Masters", { zooKeeper, security: ClusterSecurity.open(), ...MACHINES });
+    new MesosAgentPool(stack, "Agents", { masters, size: 1, ...MACHINES });
   });
 });
 beforeEach(() => cluster.reset());

@@ -195,9 +195,9 @@ describe("replace", () => {
   });
 });
 
-test("status checks the snapshots of agents only with includeAgents", async () => {
+test("status checks the snapshots of agents only if they have backups", async () => {
   const late = /agents-0001.*no snapshot of the last 26 hours/;
   expect(await run("status")).not.toMatch(late);
-  cluster.deploy(withWorkers({}, { agents: { backup: { includeAgents: true } } }));
+  cluster.deploy(withWorkers({}, { agents: { ignoreDefaults: [] } }));
   expect(await run("status")).toMatch(late);
 });

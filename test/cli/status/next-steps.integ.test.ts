@@ -1,11 +1,11 @@
 import { writeFileSync } from "fs";
 import { join } from "path";
 import { TerraformVariable } from "cdktf";
-import { Duration, MachineAccess, MachineImage, ZooKeeperEnsemble } from "../../../lib";
+import { Duration, MachineAccess, ZooKeeperEnsemble } from "../../../lib";
 import { BACKUP_TAG } from "../../../lib/contracts/stack/backup-tag";
 import { FakeCluster } from "../../fakes/operations/fake-cluster";
 import { newNetwork } from "../../support/cluster";
-import { deployed, withWorkers } from "../deployed-stack";
+import { deployed, MACHINES, withWorkers } from "../deployed-stack";
 
 const HOSTS = ["zk-1", "zk-2", "zk-3"];
 
@@ -25,8 +25,7 @@ async function refusal(...args: string[]): Promise<string> {
 
 function deployEnsemble(snapshotIds?: Record<string, string>): void {
   const machines = {
-    access: MachineAccess.ssh({ strictHostKeyChecking: false }),
-    image: MachineImage.ami("ami-1"),
+    ...MACHINES,
     hostnamePrefix: "zk",
   };
   cluster.deploy(

@@ -1,5 +1,5 @@
 import { App, TerraformStack } from "cdktf";
-import { MarathonApplication, MarathonService, TraefikDiscovery } from "../../../lib";
+import { DefaultSetting, MarathonApplication, MarathonService, TraefikDiscovery } from "../../../lib";
 import { FakeCluster } from "../../fakes/operations/fake-cluster";
 import { newStack } from "../../support/cluster";
 import { deployed } from "../deployed-stack";
@@ -8,7 +8,7 @@ import { deployed } from "../deployed-stack";
 function environment(stack: TerraformStack, domain: string): void {
   deployed({ nodes: 1, agents: { size: 1 } })(stack);
   const marathon = stack.node.findChild("Marathon") as MarathonService;
-  new TraefikDiscovery(stack, "Traefik", { marathon, domain, size: 1 });
+  new TraefikDiscovery(stack, "Traefik", { marathon, domain, size: 1, ignoreDefaults: [DefaultSetting.ACCESS] });
   const applications = new TerraformStack(App.of(stack), `${stack.node.id}-applications`);
   new MarathonApplication(applications, "Web", { marathon, id: "/web", cmd: "web", routes: [{}] });
   new MarathonApplication(applications, "Worker", { marathon, id: "/worker", cmd: "work", routes: [] });

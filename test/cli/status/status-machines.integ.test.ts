@@ -4,13 +4,13 @@ import { writeFileSync } from "fs";
 import { createServer } from "http";
 import { join } from "path";
 import { promisify } from "util";
-import { MachineAccess, MachineImage, MarathonService, TraefikDiscovery } from "../../../lib";
+import { MarathonService, TraefikDiscovery } from "../../../lib";
 import { pythonProgram } from "../../../lib/bundler/program";
 import { checkedReport } from "../../contracts/check";
 import { FakeCluster } from "../../fakes/operations/fake-cluster";
 import { pythonPath, PYTHONS } from "../../support/programs/pythons";
 import { temporaryFolder } from "../../support/tools";
-import { deployed } from "../deployed-stack";
+import { deployed, MACHINES } from "../deployed-stack";
 import { statusOf } from "../restore/lost-quorum";
 
 describe("a new cluster with one Traefik", () => {
@@ -32,8 +32,7 @@ describe("a new cluster with one Traefik", () => {
       new TraefikDiscovery(stack, "Traefik", {
         marathon: stack.node.findChild("Marathon") as MarathonService,
         size: 1,
-        access: MachineAccess.ssh({ strictHostKeyChecking: false }),
-        image: MachineImage.ami("ami-1"),
+        ...MACHINES,
       });
     });
   });

@@ -1,7 +1,7 @@
 import { writeFileSync } from "fs";
 import { join } from "path";
 import { PickupTimes } from "../../../cli/cluster/pickup-times";
-import { MachineAccess, MarathonService, TraefikDiscovery } from "../../../lib";
+import { DefaultSetting, MachineAccess, MarathonService, TraefikDiscovery } from "../../../lib";
 import { FakeCluster } from "../../fakes/operations/fake-cluster";
 import { deployed } from "../deployed-stack";
 import { stepsOf } from "../restore/lost-quorum";
@@ -14,7 +14,10 @@ describe("in a stopped cluster, status", () => {
   beforeAll(() => {
     cluster.deploy((stack) => {
       deployed({ agents: { size: 7 } })(stack);
-      new TraefikDiscovery(stack, "Traefik", { marathon: stack.node.findChild("Marathon") as MarathonService });
+      new TraefikDiscovery(stack, "Traefik", {
+        marathon: stack.node.findChild("Marathon") as MarathonService,
+        ignoreDefaults: [DefaultSetting.ACCESS],
+      });
     });
   });
   beforeEach(() => {

@@ -1,5 +1,5 @@
 import { TerraformStack } from "cdktf";
-import { MarathonService, TraefikDiscovery } from "../../../lib";
+import { DefaultSetting, MarathonService, TraefikDiscovery } from "../../../lib";
 import { FakeCluster } from "../../fakes/operations/fake-cluster";
 import { deployed } from "../deployed-stack";
 
@@ -7,7 +7,10 @@ let cluster: FakeCluster;
 
 const withTraefik = (stack: TerraformStack) => {
   deployed({ agents: { size: 3 } })(stack);
-  new TraefikDiscovery(stack, "Traefik", { marathon: stack.node.findChild("Marathon") as MarathonService });
+  new TraefikDiscovery(stack, "Traefik", {
+    marathon: stack.node.findChild("Marathon") as MarathonService,
+    ignoreDefaults: [DefaultSetting.ACCESS],
+  });
 };
 
 /** @param letters the zones of the machines whose names start with the prefix, in their order */

@@ -12,7 +12,7 @@ import {
   Secret,
   TraefikDiscovery,
 } from "../../../lib";
-import { withWorkers } from "../deployed-stack";
+import { MACHINES, withWorkers } from "../deployed-stack";
 
 const archive = (name: string) => ({ url: `https://example.com/${name}.tar.gz`, sha256: "a".repeat(64) });
 
@@ -49,8 +49,7 @@ export function closedJenkins(stack: TerraformStack): void {
     tls: JenkinsTls.fromCluster(),
     agentTemplates: [{ label: "mesos" }],
     httpPort: 8090,
-    access: MachineAccess.ssh({ strictHostKeyChecking: false }),
-    image: MachineImage.ami("ami-1"),
+    ...MACHINES,
   });
 }
 

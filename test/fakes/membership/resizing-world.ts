@@ -84,7 +84,7 @@ export class ResizingWorld extends VoterWorld {
       new mesos.NodeGroup(stack, id, {
         network,
         access: id === "agent" && agentsLackAccess ? undefined : access,
-        ignoreDefaults: [mesos.DefaultSetting.ACCESS],
+        ignoreDefaults: [mesos.DefaultSetting.ACCESS, mesos.DefaultSetting.BACKUP],
         members: own.map((number) => ({ hostname: `${id}-${number}` })),
       });
     const nodes = groupOf("node", numbers);

@@ -52,10 +52,12 @@ export function defineCluster(stack: TerraformStack, architecture: Architecture)
     return;
   }
   const network = newNetwork(stack);
-  const machines = { access, image: mesos.MachineImage.ami("ami-1") };
+  // Only the voters have backups, and only machines that name `access` have it.
+  const ignoreDefaults = [mesos.DefaultSetting.ACCESS, mesos.DefaultSetting.BACKUP];
+  const machines = { access, image: mesos.MachineImage.ami("ami-1"), ignoreDefaults };
   const groupOf = (prefix: string, numbers: readonly number[]) => {
     const members = numbers.map((number) => ({ hostname: `${prefix}-${number}` }));
-    return new mesos.NodeGroup(stack, prefix, { network, members, ...machines });
+    return new mesos.NodeGroup(stack, prefix, { network, members, backup: {}, ...machines });
   };
   const nodes = groupOf("node", voters);
   const zooKeeper = new mesos.ZooKeeperEnsemble(stack, "ZooKeeper", {
@@ -64,18 +66,13 @@ export function defineCluster(stack: TerraformStack, architecture: Architecture)
     myIds: myIdsOf(layout, voters),
   });
   const masters = new mesos.MesosMasters(stack, "Masters", { nodes, zooKeeper, security });
-  const marathon = new mesos.MarathonService(stack, "Marathon", { masters });
+  const marathon = new mesos.MarathonService(stack, "Marathon", { masters, readyForSecrets: false });
   new mesos.MesosAgentPool(stack, "Agents", { masters, size: 3, ...pool, ...machines });
   if (extra === "traefik") {
     new mesos.TraefikDiscovery(stack, "Traefik", { marathon, size: 2, ...machines });
   }
   if (extra === "pool without access") {
-    new mesos.MesosAgentPool(stack, "Fixed", {
-      masters,
-      size: 1,
-      image: machines.image,
-      ignoreDefaults: [mesos.DefaultSetting.ACCESS],
-    });
+    new mesos.MesosAgentPool(stack, "Fixed", { masters, size: 1, ...machines, access: undefined });
   }
   if (layout === "moved") {
     new mesos.ClusterMove(stack, "Move", { masters, from });
