@@ -10,6 +10,7 @@ import { closedFramework } from "../frameworks/closed-framework";
 import { frameworkCluster, libprocessTls, registerFramework } from "../frameworks/framework-connections";
 import { frameworkNodes } from "../frameworks/framework-deployment";
 import { endpointsOf } from "../frameworks/framework-model";
+import { withOpenChoice } from "../mesos/closed/open-choice";
 import { IMesosMasters } from "../mesos/cluster";
 import { registerZkPath } from "../mesos/cluster-checks";
 import { protectZnodeLogin } from "../mesos/security/security-assets";
@@ -83,7 +84,11 @@ export class MesosFramework extends Construct implements IConnectable {
       isOnExistingHosts: !nodes._machines.isInAws,
     };
 
-    const model = resolveScheduler(path, { ...props, frameworkName, authentication, zkAuthentication }, cluster);
+    const resolve = (logins: object) => resolveScheduler(path, { ...props, frameworkName, ...logins }, cluster);
+    const model = withOpenChoice(
+      () => resolve({ authentication, zkAuthentication }),
+      () => resolve({}),
+    );
     this.frameworkName = frameworkName;
     this.nodes = nodes;
     this.endpoints = port === undefined ? [] : endpointsOf(model.fqdns, { scheme: model.scheme, port });

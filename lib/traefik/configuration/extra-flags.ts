@@ -1,4 +1,5 @@
 import { TOKEN_WORD } from "../../core/tokens";
+import { orOpenCluster } from "../../mesos/closed/open-choice";
 import { Entry, passThrough, reserve, Reserved } from "../../settings/pass-through";
 import { literal, text } from "../../settings/value-types";
 import catalogue from "../catalogue.json";
@@ -60,7 +61,7 @@ const FLAG_OF_2 = text(
 
 const CLOSED = reserve([
   /^(providers\.)?rest\b/i,
-  { leaveOut: "with `security` on the masters, clients must not change routes without authentication" },
+  { leaveOut: orOpenCluster("clients of a hardened cluster must not change routes without authentication") },
 ]);
 
 /** Checks the user's flags. */
