@@ -9,6 +9,7 @@ type Expression =
   | { readonly list: readonly Expression[] }
   | { readonly call: string; readonly args: readonly Expression[] };
 
+/** A map is the list of its keys and values. */
 type Value = string | readonly string[];
 
 const FUNCTIONS: Readonly<Record<string, (...args: Value[]) => Value>> = {
@@ -19,6 +20,10 @@ const FUNCTIONS: Readonly<Record<string, (...args: Value[]) => Value>> = {
   trimprefix: (text, prefix) => (String(text).startsWith(String(prefix)) ? String(text).slice(prefix.length) : text),
   split: (separator, text) => String(text).split(String(separator)),
   sensitive: (value) => value,
+  lookup: (map, key, fallback) => {
+    const at = [...map].findIndex((each, index) => index % 2 === 0 && each === key);
+    return at < 0 ? fallback : map[at + 1];
+  },
   sha256: (text) => createHash("sha256").update(String(text)).digest("hex"),
   reverse: (list) => [...list].reverse(),
   join: (separator, list) => (list as readonly string[]).join(String(separator)),
@@ -58,7 +63,8 @@ export function listOf(expression: string): string[] {
 }
 
 function parse(expression: string): Expression {
-  const tokens = expression.match(/"\$\{\w+\(.*?\)\}[\w.-]*"|"(?:[^"\\]|\\.)*"|[\w.-]+(?:\[each\.key\][\w.]*)?|[()[\],]/g) ?? [];
+  const tokens =
+    expression.match(/"\$\{\w+\(.*?\)\}[\w.-]*"|"(?:[^"\\]|\\.)*"|[\w.-]+(?:\[each\.key\][\w.]*)?|[(){}[\],]/g) ?? [];
   let at = 0;
   const until = (end: string): Expression[] => {
     const items: Expression[] = [];
@@ -82,8 +88,11 @@ function parse(expression: string): Expression {
     if (token.startsWith('"')) {
       return { text: JSON.parse(token) as string };
     }
-    if (token === "[") {
-      return { list: until("]") };
+    if (token === "[" || token === "{") {
+      return { list: until(token === "[" ? "]" : "}") };
+    }
+    if (token === "(") {
+      return until(")")[0];
     }
     if (tokens[at] === "(") {
       at++;

@@ -183,6 +183,8 @@ describeMachines("services on a booted machine", () => {
     const marathon = await started(node("today"), "marathon");
     expect(options(marathon.arguments)).toEqual({
       "--disable_ha": true,
+      "--disable_http": true,
+      "--enable_features": "task_killing",
       "--framework_name": "marathon",
       "--hostname": HOST,
       "--http_port": "8080",
@@ -192,6 +194,7 @@ describeMachines("services on a booted machine", () => {
       "--mesos_authentication": true,
       "--mesos_authentication_principal": "marathon",
       "--mesos_authentication_secret_file": "/etc/marathon/mesos-secret",
+      "--mesos_role": "marathon",
       "--launch_queue_request_timeout": "30000",
       "--mesos_user": "root",
       "--plugin_conf": "/etc/marathon/plugins.json",
@@ -228,6 +231,7 @@ describeMachines("services on a booted machine", () => {
   test("a second Marathon runs on the same machine", async () => {
     const batch = await started(node("today"), "marathon-batch");
     expect(options(batch.arguments)).toEqual({
+      "--enable_features": "task_killing",
       "--framework_name": "batch",
       "--hostname": HOST,
       "--http_port": "8090",
@@ -302,6 +306,7 @@ describeMachines("services on a booted machine", () => {
     const marathon = await started(node("package"), "marathon");
     expect(options(marathon.arguments)).toEqual({
       "--disable_ha": true,
+      "--enable_features": "task_killing",
       "--framework_name": "marathon",
       "--hostname": HOST,
       "--http_port": "8080",
@@ -310,6 +315,7 @@ describeMachines("services on a booted machine", () => {
       "--mesos_authentication": true,
       "--mesos_authentication_principal": "marathon",
       "--mesos_authentication_secret_file": "/etc/marathon/mesos-secret",
+      "--mesos_role": "marathon",
       "--launch_queue_request_timeout": "30000",
       "--mesos_user": "root",
       "--reporter_graphite": "tcp://graphite.local:2003?prefix=marathon",
