@@ -1,4 +1,4 @@
-import { TerraformStack, TerraformVariable, Testing } from "cdktf";
+import { TerraformStack, TerraformVariable } from "cdktf";
 import { redirected } from "../../cli/commands/local/redirect";
 import {
   ClusterSecurity,

@@ -7,7 +7,7 @@ const machineOf = ({ stack }: Pick<ReturnType<typeof composed>, "stack">, name =
   mesos.SynthesizedCluster.fromStack(stack).machine(name);
 const optionsOf = (cluster: ReturnType<typeof composed>) => machineOf(cluster).file("/etc/default/marathon").content;
 
-const step = (each: mesos.ClosingStep) => ({ security: mesos.ClusterSecurity.closed({ step: each }) });
+const step = (each: mesos.ClosingStep) => ({ security: mesos.ClusterSecurity.closed({ step: each, openFrameworks: [] }) });
 const secretEnv = { TOKEN: mesos.Secret.fromParameter("/token") };
 
 function withTraefik(parts: Parameters<typeof composed>[0], props: Partial<mesos.TraefikDiscoveryProps> = {}) {
@@ -60,7 +60,7 @@ describe("a Marathon with only its masters", () => {
 
   test("refuses a secret with readyForSecrets: false, unless it has allowedSecrets", () => {
     const add = (marathon: object) =>
-      composed({ marathon: { readyForSecrets: false, ...marathon } }).add("A", { cmd: "a", secretEnv });
+      composed({ marathon: { readyForSecrets: false, ...marathon } }).add("A", { cmd: "serve", secretEnv });
     expect(() => add({})).toThrow("secrets require readyForSecrets of test/Marathon");
     expect(() => add({ allowedSecrets: { parameterPaths: ["/apps"] } })).not.toThrow();
   });
