@@ -12,7 +12,6 @@ import { projectFiles } from "../../cli/commands/init/project";
 import { teamImportsOf } from "../../cli/stacks/manifests";
 import { readStacks } from "../../cli/stacks/stacks";
 import * as library from "../../lib";
-import { VENDORS } from "../../lib/machine/software/vendors";
 import libraryPackage from "../../package.json";
 import { loadModule, runIn, runProject } from "../support/projects/run-project";
 
@@ -61,16 +60,8 @@ test.each([
 });
 
 describe("the last output", () => {
-  const lastDay = String(VENDORS.clusterd.keyExpires);
-  const at = (time: string) => nextSteps(CHOICES, process.version, new Date(time));
-
   test("names check before the deployment", () => {
     expect(nextSteps(CHOICES, process.version)).toMatch(/npm run synth [^]*\.\/mesos check [^]*npm run deploy /);
-  });
-
-  test("says when the key of the Mesos packages has expired, and what to do", () => {
-    expect(at(`${lastDay}T00:00Z`)).not.toContain("expired");
-    expect(at("2999-01-01")).toMatch(new RegExp(`Mesos packages expired on ${lastDay}\\.[^]*\\./mesos check[^]*software\\.md`));
   });
 
   test("does not say that one edit makes production out of a deployed trial", () => {

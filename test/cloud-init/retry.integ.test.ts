@@ -39,9 +39,10 @@ test.each([
 });
 
 test.each([
-  ["W: Failed to fetch http://m/InRelease  The following signatures were invalid: EXPKEYSIG 12AB", "--allow-expired-keys"],
+  ["W: Failed to fetch http://m/InRelease  The following signatures were invalid: EXPKEYSIG 12AB", "pin its fingerprint"],
   ["W: GPG error: http://m ./ InRelease: NO_PUBKEY 12AB\nE: Unable to locate package mesos", "key is missing or wrong"],
-  [`${SQV} Signing key on 12AB is bad:  The primary key is not live   because: Expired on 2021-01-01`, "--allow-expired-keys"],
+  ["W: Failed to fetch http://m/InRelease  The following signatures were invalid: REVKEYSIG 12AB", "missing or wrong"],
+  [`${SQV} Signing key on 12AB is bad:  The primary key is not live   because: Expired on 2021-01-01`, "pin its fingerprint"],
   [`${SQV} Missing key 12AB, which is needed to verify signature.`, "key is missing or wrong"],
   [`${SQV} Error: Failed to parse keyring "/etc/apt/keyrings/m.asc"`, "key is missing or wrong"],
   ["W: Failed to fetch http://m/InRelease  No good signature from required signer: 12AB", "key is missing or wrong"],

@@ -55,7 +55,9 @@ describeUnless(missingForSandbox, "the signing key of a running machine", () => 
   test("is named in the error if it expired and a package cannot be installed", () => {
     const { run } = applied("1.11.0-*", { update: EXPIRED, install: "E: Version '1.11.0-*' for 'mesos' was not found\n" });
     expect(run.status).toBe(1);
-    expect(run.stderr).toMatch(/EXPKEYSIG 63F8CEE149ACA59E[^]*A signing key has expired; .* --allow-expired-keys\n$/);
+    expect(run.stderr).toMatch(
+      /EXPKEYSIG 63F8CEE149ACA59E[^]*A signing key has expired; pin its fingerprint, .* check prints\n$/,
+    );
   });
 
   test("is not the reason if the repository lacks a version, and the error lists the available ones", () => {

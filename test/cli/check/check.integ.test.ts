@@ -66,7 +66,7 @@ describeUnless(missingForVendors(), "check", () => {
       ["Result", "Kind", "Name", "Details"],
       ["ok", "tool", "AWS CLI", "2.9.19"],
       ["ok", "account", "mesos", "account 123456789012, eu-west-1"],
-      ["ok", "key", KEY_URL, `${key.fingerprint} does not expire`],
+      ["ok", "key", KEY_URL, `${key.fingerprint} is pinned, and is not revoked`],
       ["ok", "index", INDEX, `signed by ${key.fingerprint}`],
       ["ok", "package", "mesos", "1.11.0, with helper"],
       ["ok", "download", "tool-1.2", "the checksum matches"],
@@ -83,11 +83,10 @@ describeUnless(missingForVendors(), "check", () => {
     expect([status, readdirSync(project.environment.TMPDIR)]).toEqual([0, []]);
   });
 
-  test("reports an expired key, a missing version, and changed or missing files in one run", async () => {
+  test("accepts an expired key, and reports a missing version and changed or missing files in one run", async () => {
     servers.files.set(KEY_URL, key.expired);
     machine(mesos({ version: "1.10*" }), { downloads: [download(TOOL, "the original"), download(`${TOOL}.gone`, "")] });
     expect(await project.problems()).toEqual([
-      `failed key ${KEY_URL}: ${key.fingerprint} expired on ${EXPIRED_ON}; run \`mesos-constructs mirror\` with --allow-expired-keys, and add a SoftwareMirror`,
       "failed package mesos 1.10*: the repository lacks version 1.10*, and has 1.11.0, 1.9.0; set `version` to one of these, or `repository` to one that has it",
       ...[expect.stringMatching(/^failed download /), expect.stringMatching(/^failed download /)],
     ]);
@@ -161,11 +160,22 @@ describeUnless(missingForVendors(), "check", () => {
     expect(await project.problems()).toEqual([expect.stringMatching(/^failed download .*; set CURL_CA_BUNDLE/)]);
   });
 
-  test("reports an expired subkey of a valid key", async () => {
-    servers.files.set(KEY_URL, stranger.expired);
-    publishApt(servers, APT, stranger, [deb("mesos", "1")]);
-    machine(fromApt(stranger.fingerprint, { name: "mesos" }));
-    expect(await project.problems()).toEqual([expect.stringMatching(`^failed index .* expired on ${EXPIRED_ON}`)]);
+  test.each([
+    ["key", () => key],
+    ["index", () => stranger],
+  ])("reports the end of a key or of its subkey in the row of the %s, unless the key is pinned", async (row, signerOf) => {
+    const signer = signerOf();
+    const withKey = (trusted: RepositoryKey) => {
+      machine(PackageRepository.apt({ ...APT, key: trusted })._installOn("Role", UBUNTU, [{ name: "mesos" }]));
+      return project.problems();
+    };
+    servers.files.set(KEY_URL, signer.expired);
+    publishApt(servers, APT, signer, [deb("mesos", "1")]);
+    expect(await withKey(RepositoryKey.fromUrl(KEY_URL))).toContainEqual(
+      expect.stringMatching(`^failed ${row} .* is not pinned, and .*expired on ${EXPIRED_ON}; .*"${signer.fingerprint}"`),
+    );
+    expect(await withKey(RepositoryKey.fromUrl(KEY_URL, { fingerprints: [signer.fingerprint] }))).toEqual([]);
+    expect(await withKey(RepositoryKey.fromText(signer.expired))).toEqual([]);
   });
 
   test("warns about a fallback version and an unpinned key, also on existing hosts", async () => {

@@ -9,7 +9,7 @@ import { DCOS_INSTALLER, DcosInstaller } from "../../../lib/packages/dcos-instal
 import { EmbeddedAws } from "../../../scripts/embedded-aws/embedded-aws";
 import { fakeInstaller } from "../../fakes/vendors/fake-installer";
 import { deb, missingForVendors, publishApt, publishYum, rpm } from "../../fakes/vendors/repositories";
-import { EXPIRED_ON, VendorKey } from "../../fakes/vendors/vendor-key";
+import { VendorKey } from "../../fakes/vendors/vendor-key";
 import { VendorServers } from "../../fakes/vendors/vendor-servers";
 import { newNetwork } from "../../support/cluster";
 import { describeUnless } from "../../support/describe-unless";
@@ -141,21 +141,20 @@ describeUnless(missingForVendors(), "with a bucket", () => {
     expect([await mirror(), servers.requests]).toEqual([expect.stringContaining("mesos 1:1.10*: unchanged"), []]);
   });
 
-  test("mirror accepts an expired key only with the option, and never a wrong signature or file", async () => {
+  test("mirror accepts an expired key, but never a revoked one, or a wrong signature or file", async () => {
     const stranger = new VendorKey();
     machine(mesos(), { downloads: [download(TOOL, "the original")] });
-    servers.files.set(KEY_URL, key.expired + stranger.valid);
-    expect(await mirror()).toMatch(
-      new RegExp(`^exit 1[^]*expired on ${EXPIRED_ON}; .* --allow-expired-keys\n.*tool has changed`),
-    );
+    servers.files.set(KEY_URL, key.revoked(key.expired));
+    expect(await mirror()).toMatch(/^exit 1[^]*is revoked; .*\n.*tool has changed/);
 
+    servers.files.set(KEY_URL, key.expired + stranger.valid);
     publishApt(servers, APT, stranger, [deb("mesos", "1.9.0")]);
     stranger.remove();
-    expect(await mirror("--allow-expired-keys")).toMatch(/^exit 1[^]*Copied 0 files[^]*must be signed by an unrevoked key/);
+    expect(await mirror()).toMatch(/^exit 1[^]*Copied 0 files[^]*must be signed by an unrevoked key/);
     expect(versions()).toEqual([]);
 
     publishApt(servers, APT, key, [deb("mesos", "1.9.0")]);
-    expect(await mirror("--allow-expired-keys")).toMatch(/^exit 1[^]*Copied 1 file [^]*1 of 2 failed[^]* has everything else/);
+    expect(await mirror()).toMatch(/^exit 1[^]*Copied 1 file [^]*1 of 2 failed[^]* has everything else/);
     expect(versions()).toEqual(["mesos 1.9.0"]);
   });
 
@@ -289,7 +288,7 @@ describeUnless(missingForVendors(), "with a bucket", () => {
       expect.stringMatching(
         /^failed secret generated parameters of mesos: 13 of 15 do not exist: .*; restore \/c\/tls\/authority-key to sign/,
       ),
-      expect.stringMatching(/^failed secret generated parameters of mesos \(virginia\): 15 of 15 do not exist/),
+      expect.stringMatching(/^ok secret generated parameters of mesos \(virginia\): the first deployment creates them/),
     ]);
   });
 });

@@ -39,14 +39,14 @@ async function deployWith(code: string, { stacks = ["prod"], cdk = "cdktn", args
   return { status, ...printed, calls: readFileSync(join(folder, "calls"), "utf8").trimEnd().split("\n") };
 }
 
-test("synthesizes, creates the secrets, deploys, and prints the result on standard output", async () => {
+test("synthesizes, deploys, and prints the result on standard output", async () => {
   const code = `case $1 in
     synth) echo Synthesized ;;
     deploy) echo 'prod  Initializing the backend...'; echo 'Apply complete! Resources: 1 added.' ;;
   esac`;
   expect(await deployWith(code)).toEqual({
     status: 0,
-    calls: ["cdktn synth", "mesos-constructs create-secrets prod", "cdktn deploy --skip-synth --auto-approve"],
+    calls: ["cdktn synth", "cdktn deploy --skip-synth --auto-approve"],
     stdout: expect.stringMatching(/^Synthesized\nInitializing.*\nApply complete.*\n\nDeployed prod: 1 added\.\nHealth/),
     stderr: "",
   });
@@ -68,11 +68,7 @@ describe("a stack with dependencies", () => {
 
   test.each(["cdktn", "cdktf"] as const)("gets its shared stacks with %s", async (cdk) => {
     expect(await deployOf("staging --auto-approve", cdk)).toMatchObject({
-      calls: [
-        `${cdk} synth`,
-        "mesos-constructs create-secrets staging",
-        `${cdk} deploy --skip-synth base shared staging --auto-approve`,
-      ],
+      calls: [`${cdk} synth`, `${cdk} deploy --skip-synth base shared staging --auto-approve`],
       stdout: expect.stringContaining("The deployment includes these dependencies: base, shared\n"),
     });
   });
@@ -130,18 +126,10 @@ test("prints the cause of a failed synthesis on standard error", async () => {
   });
 });
 
-test("does not deploy without the secrets", async () => {
-  expect(await deployWith('[ "$1" = synth ] || exit 3')).toMatchObject({
-    status: 3,
-    calls: ["cdktn synth", "mesos-constructs create-secrets prod"],
-    stderr: `\nNothing was deployed, because create-secrets failed; see its output above.\n${RETRY}\n`,
-  });
-});
-
 test.each([
   ["cdktn", `\nThe deployment of apps did not finish.\ncdktn failed with the exit status 3; see its output above.\n${RETRY}\n`],
   ["cdktf", ""],
-] as const)("deploys a stack without secrets with %s, and adds a result only for cdktn", async (cdk, stderr) => {
+] as const)("deploys with %s, and adds a result only for cdktn", async (cdk, stderr) => {
   expect(await deployWith('[ "$1" = synth ] || exit 3', { stacks: ["apps"], cdk })).toMatchObject({
     status: 3,
     calls: [`${cdk} synth`, `${cdk} deploy --skip-synth --auto-approve`],
@@ -189,7 +177,6 @@ test.each<[string, object, string | undefined, string]>([
   };
   expect((await deployWith("true", { args: args.split(" "), env, prepare })).calls).toEqual([
     `cdktn synth${ofSynth}`,
-    "mesos-constructs create-secrets --output=dist prod",
     `cdktn deploy --skip-synth ${args}`,
   ]);
 });

@@ -177,14 +177,11 @@ describe("a failed deployment", () => {
 
 describe("a deployment that has not started", () => {
   test("names the failed step", () => {
-    expect(notStarted("create-secrets", false)).toEqual([
-      "Nothing was deployed, because create-secrets failed; see its output above.",
-      RETRY,
-    ]);
+    expect(notStarted(false, [])).toEqual(["Nothing was deployed, because the synthesis failed; see its output above.", RETRY]);
   });
 
   test("blames no step after an interruption", () => {
-    expect(notStarted("the synthesis", true, ["killed"])).toEqual(["Nothing was deployed, because the command was interrupted."]);
+    expect(notStarted(true, ["killed"])).toEqual(["Nothing was deployed, because the command was interrupted."]);
   });
 
   test.each(["Error", "ConfigurationError", "Error [ERR_REQUIRE_ESM]"])("repeats the whole message of an %s", (name) => {

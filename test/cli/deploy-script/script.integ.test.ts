@@ -33,13 +33,12 @@ beforeAll(() => {
   ]);
 });
 
-/** Writes the result of a synthesis. All stacks except `apps` have a generated secret. */
+/** Writes the result of a synthesis. */
 function writeStacks(...names: string[]): void {
   const stacks = Object.fromEntries(names.map((name) => [name, { workingDirectory: name }]));
   for (const name of names) {
-    const locals = name === "apps" ? {} : { secrets: { mesosConstructsSecrets: { [`/${name}`]: { kind: "password" } } } };
     mkdirSync(join(folder, "cdktf.out", name), { recursive: true });
-    writeFileSync(join(folder, "cdktf.out", name, "cdk.tf.json"), JSON.stringify({ locals }));
+    writeFileSync(join(folder, "cdktf.out", name, "cdk.tf.json"), "{}");
   }
   writeFileSync(join(folder, "cdktf.out/manifest.json"), JSON.stringify({ stacks }));
 }
@@ -67,8 +66,7 @@ test("the package has the program", () => {
 });
 
 test.each([
-  ["deploy", "synth\ncreate-secrets staging\ndeploy --skip-synth staging --auto-approve\n\nThe deployment of staging did not"],
-  ["create-secrets", "synth\ncreate-secrets staging\n\nNothing was deployed, because create-secrets failed"],
+  ["deploy", "synth\ndeploy --skip-synth staging --auto-approve\n\nThe deployment of staging did not"],
   ["synth", "synth\n\nNothing was deployed, because the synthesis failed"],
 ])("stops if %s fails, and keeps its exit status", async (failing, text) => {
   const { ended } = start(`${SCRIPT} staging --auto-approve`, `echo "$*"; [ "$1" != ${failing} ] || exit 3`);
@@ -78,19 +76,6 @@ test.each([
 
 describe("with several stacks", () => {
   beforeEach(() => writeStacks("staging", "prod", "apps"));
-
-  test.each([
-    ["staging", "create-secrets staging\n"],
-    ["--auto-approve staging --outputs-file prod", "create-secrets staging\n"],
-    ["staging --var-file a prod --auto-approve true", "create-secrets staging\n"],
-    ["'*'", "create-secrets staging prod\n"],
-    ["'{prod,apps}'", "create-secrets prod\n"],
-    ["apps", ""],
-  ])("creates only the secrets that `deploy %s` needs", async (args, call) => {
-    const { text } = await start(`${SCRIPT} ${args}`, 'echo "$*"').ended;
-
-    expect(text).toContain(`synth\n${call}deploy --skip-synth`);
-  });
 
   test.each([
     ["--auto-approve", "has several stacks: staging, prod, apps; name one, as in: npm run deploy -- staging"],
@@ -108,9 +93,7 @@ describe("with several stacks", () => {
 
     expect(ended).toEqual({
       status: 3,
-      text: expect.stringMatching(
-        /^cdktf synth\nmesos-constructs create-secrets staging\ncdktf deploy --skip-synth \S+ staging\n$/,
-      ),
+      text: expect.stringMatching(/^cdktf synth\ncdktf deploy --skip-synth \S+ staging\n$/),
     });
   });
 });

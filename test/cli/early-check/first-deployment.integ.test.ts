@@ -15,15 +15,15 @@ import { asCommandsRead } from "../../support/reference/examples";
 import { EXAMPLES } from "../../support/scenarios/examples";
 import { newHosts } from "../../support/stacks/hosts";
 import { addMachine, addScalingMachines } from "../software/vendor-stack";
-import { aws, error, expire, machine, mesos, pathWith, project, secretFile, setUpVendors, step } from "./step";
+import { aws, error, revoke, machine, mesos, pathWith, project, secretFile, setUpVendors, step } from "./step";
 
 const MACHINE = "nodes-1.mesos.example.internal";
 
-describeUnless(missingForVendors(), "the early check with an expired key", () => {
+describeUnless(missingForVendors(), "the early check with a revoked key", () => {
   setUpVendors();
 
   beforeEach(() => {
-    expire();
+    revoke();
     machine(mesos());
   });
 
@@ -85,7 +85,7 @@ describeUnless(missingForVendors(), "the early check with an expired key", () =>
   ])("only reports the fault if %s", async (_, prepare, reason) => {
     const result = prepare();
     const text = await step({}, result instanceof Promise ? await result : {});
-    expect(text).toMatch(/^continues\n[^]*expired on[^]*The deployment continues, because it may not be the first one: /);
+    expect(text).toMatch(/^continues\n[^]*is revoked[^]*The deployment continues, because it may not be the first one: /);
     expect(text.split("first one: ")[1]).toMatch(reason);
   });
 

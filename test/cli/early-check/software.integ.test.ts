@@ -1,12 +1,11 @@
 import { deb, missingForVendors, publishApt } from "../../fakes/vendors/repositories";
-import { EXPIRED_ON } from "../../fakes/vendors/vendor-key";
 import { describeUnless } from "../../support/describe-unless";
 import { APT, KEY_URL } from "../software/vendor-stack";
 import {
   TOOL,
   aws,
   error,
-  expire,
+  revoke,
   key,
   machine,
   mesos,
@@ -34,16 +33,22 @@ describeUnless(missingForVendors(), "the early check", () => {
     ]);
   });
 
-  test("stops for an expired key, with the fix and both switches", async () => {
+  test("passes although a pinned key has expired", async () => {
     machine(mesos());
-    expire();
+    servers.files.set(KEY_URL, key.expired);
+    expect(await step()).toBe("continues\nmesos-constructs: the early check of mesos found no fault in its 5 checks\n");
+  });
+
+  test("stops for a key that is expired and revoked, with the fix and both switches", async () => {
+    machine(mesos());
+    revoke();
     expect((await step()).split("\n")).toEqual([
       "stops",
       "",
       "mesos-constructs: the early check of mesos found 1 fault:",
-      `  - key ${KEY_URL}: ${key.fingerprint} expired on ${EXPIRED_ON}`,
-      "    Fix: create a bucket, run `npx --no-install mesos-constructs mirror s3://BUCKET/PREFIX --allow-expired-keys`, and add " +
-        '`new SoftwareMirror(stack, "Mirror")` to the stack',
+      `  - key ${KEY_URL}: the key ${key.fingerprint} is revoked`,
+      "    Fix: ask the repository's owner for its current key, then set " +
+        '"ADDRESS" and { fingerprints: ["FINGERPRINT"] } in RepositoryKey.fromUrl()',
       "",
       "The deployment has stopped before it created a machine, a volume, or a gateway. Apply each fix, and deploy again.",
       "  To see all checks, run `npx --no-install mesos-constructs check`.",
@@ -138,7 +143,7 @@ describeUnless(missingForVendors(), "the early check", () => {
     ["its input is damaged", () => ({ EARLY_CHECK_INPUT: "{" }), undefined, "its program exited with 1"],
   ])("continues if %s", async (_, variables, script, reason) => {
     machine(mesos());
-    expire();
+    revoke();
     const text = await step({}, variables(), script);
     expect(text).toMatch(/^continues\n/);
     expect(text).toContain(`has not checked the software, the secrets, or the quota, because ${reason}`);

@@ -75,7 +75,7 @@ export const secretFile = ({ _reference }: Secret): MachineFragment => ({
   secretFiles: [{ path: "/run/token", mode: "0400", owner: "root", content: [{ secret: _reference }], before: [] }],
 });
 export const readsSecret = (stack: TerraformStack, secret: Secret) => addMachine(stack, secretFile(secret));
-export const expire = () => servers.files.set(KEY_URL, key.expired);
+export const revoke = () => servers.files.set(KEY_URL, key.expired + key.revocation);
 
 /** Runs the step as Terraform does, and returns `stops` or `continues` with its output. */
 export function step(input: Partial<EarlyCheckInput> = {}, variables: NodeJS.ProcessEnv = {}, script?: string): Promise<string> {

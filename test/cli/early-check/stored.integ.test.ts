@@ -65,17 +65,17 @@ describeUnless(missingForVendors(), "the early check", () => {
       expect((await step()).split("\n")[0]).toBe(expected);
     });
 
-    test("of a large closed pool need few calls", async () => {
+    test("that the deployment creates are no fault", async () => {
       project.synthesize((stack) => {
         const zooKeeper = new ZooKeeperEnsemble(stack, "ZooKeeper", { network: newNetwork(stack) });
         const masters = new MesosMasters(stack, "Masters", {
           zooKeeper,
           security: ClusterSecurity.closed({ parameters: "/mesos" }),
         });
-        new MesosAgentPool(stack, "Agents", { masters, size: 500 });
+        new MesosAgentPool(stack, "Agents", { masters, size: 20 });
       });
-      expect(await step()).toMatch(/^stops[^]*generated parameters of mesos: .*\n +Fix: run `mesos-constructs create-secrets`/);
-      expect(readFileSync(join(project.folder, "calls"), "utf8").match(/get-parameters/g)?.length).toBeLessThan(10);
+      expect(await step()).not.toContain("secret");
+      expect(readFileSync(join(project.folder, "calls"), "utf8")).not.toContain("get-parameters ");
     });
   });
 

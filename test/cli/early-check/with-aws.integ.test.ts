@@ -8,7 +8,7 @@ import { newNetwork, newStack } from "../../support/cluster";
 import { describeUnless } from "../../support/describe-unless";
 import { putObjects } from "../../support/embedded-aws";
 import { asCommandsRead } from "../../support/reference/examples";
-import { expire, machine, mesos, project, setUpVendors, step, tool } from "./step";
+import { revoke, machine, mesos, project, setUpVendors, step, tool } from "./step";
 
 const MACHINE = "nodes-1.mesos.example.internal";
 
@@ -37,7 +37,7 @@ describeUnless(missingForVendors(), "the early check with the real AWS CLI", () 
   });
 
   test("counts a stopped instance and a data volume as a deployment, but not a terminated instance", async () => {
-    expire();
+    revoke();
     machine(mesos());
     const image = idOf("Images[0].ImageId", "describe-images");
     const instance = idOf("Instances[0].InstanceId", "run-instances", "--image-id", image, ...named("instance", MACHINE));

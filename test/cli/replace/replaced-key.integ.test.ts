@@ -81,11 +81,11 @@ describeUnless(missingForVendors(), "after a vendor has replaced its key", () =>
       expect(await problems()).toBe("");
     });
 
-    test("still refuses the new key after its end", async () => {
+    test("accepts the new key after its end, once it is pinned", async () => {
       servers.files.set(clusterd.key, current.expired);
       synthesize();
       synthesize(await problems());
-      expect(await problems()).toContain(`${current.fingerprint} expired on`);
+      expect(await problems()).toBe("");
     });
   });
 });

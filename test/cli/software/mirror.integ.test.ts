@@ -54,7 +54,7 @@ describeUnless(missingForVendors(), "mirror with an empty bucket", () => {
     );
     expect(await mirror()).toMatch(/^exit 0[^]*warning: \w{40} is not pinned; verify it/);
     servers.files.set(KEY_URL, key.expired);
-    expect(await mirror("--update", "--allow-expired-keys")).toMatch(/^exit 1[^]*is not pinned, and expired on/);
+    expect(await mirror("--update")).toMatch(/^exit 1[^]*is not pinned, and expired on/);
   });
 
   test("locks the dependencies of every group, and each group gets only those that it accepts", async () => {
@@ -75,8 +75,8 @@ describeUnless(missingForVendors(), "mirror with an empty bucket", () => {
   test("accepts an outdated index only with the option", async () => {
     sign(`Valid-Until: Fri, 01 Jan 2021 00:00:00 UTC\n${key.gpg(["--decrypt"], String(servers.files.get(RELEASE)))}`);
     project.synthesize((stack) => addMachine(stack, mesos()));
-    expect(await mirror()).toMatch(/^exit 1[^]*valid only until .* --allow-expired-keys/);
-    expect(await mirror("--allow-expired-keys")).toMatch(/^exit 0/);
+    expect(await mirror()).toMatch(/^exit 1[^]*valid only until .* --allow-expired-indexes/);
+    expect(await mirror("--allow-expired-indexes")).toMatch(/^exit 0/);
   });
 
   test.each(["gz", "xz"])("completes the run after a corrupt Packages.%s", async (suffix) => {

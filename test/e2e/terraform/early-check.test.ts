@@ -4,18 +4,18 @@ import { AwsProvider } from "@cdktf/provider-aws/lib/provider";
 import { App, TerraformStack, TerraformVariable } from "cdktf";
 import {
   ClusterSecurity,
+  DefaultSetting,
   MesosMasters,
   MesosPackages,
   NodeGroup,
   PackageRepository,
   RepositoryKey,
-  SoftwareMirror,
   ZooKeeperEnsemble,
 } from "../../../lib";
 import { EARLY_CHECK_ADDRESS, EARLY_CHECK_CONTEXT } from "../../../lib/contracts/stack/early-check";
 import { APT, HOST, KEY_URL } from "../../cli/software/vendor-stack";
 import { deb, publishApt } from "../../fakes/vendors/repositories";
-import { EXPIRED_ON, VendorKey } from "../../fakes/vendors/vendor-key";
+import { VendorKey } from "../../fakes/vendors/vendor-key";
 import { VendorServers } from "../../fakes/vendors/vendor-servers";
 import { newNetwork } from "../../support/cluster";
 import { describeWithAws } from "../../support/embedded-aws";
@@ -38,7 +38,7 @@ describeWithAws("the early check of a first deployment", (aws) => {
     const vendors = await servers.start(project.folder);
     Object.assign(project.environment, vendors, { AWS_REGION: "eu-west-1" });
     project.useAws(aws());
-    servers.files.set(KEY_URL, key.expired);
+    servers.files.set(KEY_URL, key.revoked(key.expired));
     publishApt(servers, APT, key, [deb("aventer-mesos", "1.11.0-0.9.0.ubuntu2404")]);
     terraform = new Terraform(project.folder, aws());
     turnOnEarlyCheck(terraform, vendors);
@@ -48,13 +48,17 @@ describeWithAws("the early check of a first deployment", (aws) => {
     [project, key].forEach((each) => each.remove());
   });
 
-  function synthesize({ hasMirror = false, hasCheck = true } = {}): void {
+  function synthesize({ hasCheck = true } = {}): void {
     const app = new App({ outdir: join(project.folder, "cdktf.out"), context: { [EARLY_CHECK_CONTEXT]: hasCheck } });
     const stack = new TerraformStack(app, "mesos");
     // Terraform hides the output of a step that gets a sensitive value.
     const region = new TerraformVariable(stack, "region", { default: "eu-west-1", sensitive: true });
     new AwsProvider(stack, "aws", { region: region.stringValue });
-    const nodes = new NodeGroup(stack, "Nodes", { network: newNetwork(stack, { availabilityZones: ["eu-west-1a"] }), size: 1 });
+    const nodes = new NodeGroup(stack, "Nodes", {
+      network: newNetwork(stack, { availabilityZones: ["eu-west-1a"] }),
+      size: 1,
+      ignoreDefaults: [DefaultSetting.ACCESS],
+    });
     const repository = PackageRepository.apt({
       ...APT,
       key: RepositoryKey.fromUrl(KEY_URL, { fingerprints: [key.fingerprint] }),
@@ -65,37 +69,26 @@ describeWithAws("the early check of a first deployment", (aws) => {
       packages: MesosPackages.clusterd({ repository }),
       security: ClusterSecurity.closed({ parameters: "/mesos" }),
     });
-    if (hasMirror) {
-      new SoftwareMirror(stack, "Mirror", { lockFile: project.lockFile });
-    }
     app.synth();
     terraform.write(stack);
   }
 
   const billed = async () => (await terraform.resources()).map(({ type }) => type).filter((type) => BILLED.test(type));
 
-  async function succeeds(...args: string[]): Promise<void> {
-    expect(await project.run(...args)).toMatchObject({ status: 0 });
-  }
-
   test("stops before anything is billed, and Terraform's error has each fault with its fix", async () => {
     project.aws(...QUOTA, "--desired-value", "1");
     synthesize();
     const { status, errors } = await terraform.try("apply", "-auto-approve");
     expect(status).toBe(1);
-    expect(errors).toContain(`  - key ${KEY_URL}: ${key.fingerprint} expired on ${EXPIRED_ON}\n`);
-    expect(errors).toContain("`npx --no-install mesos-constructs mirror s3://BUCKET/PREFIX --allow-expired-keys`");
-    expect(errors).toContain("Fix: run `mesos-constructs create-secrets`\n");
+    expect(errors).toContain(`  - key ${KEY_URL}: the key ${key.fingerprint} is revoked\n`);
+    expect(errors).toContain("Fix: ask the repository's owner for its current key");
     expect(errors).toContain("the machines need 2, and the quota is 1\n");
     expect(errors).toContain("MESOS_CONSTRUCTS_EARLY_CHECK=off");
     expect(await billed()).toEqual([]);
   });
 
-  test("checks again, and passes in a saved plan when the user has followed all advice", async () => {
-    project.aws("s3", "mb", "s3://software");
-    await succeeds("mirror", "s3://software/mesos", "--allow-expired-keys");
-    await succeeds("create-secrets");
-    synthesize({ hasMirror: true });
+  test("checks again, and passes in a saved plan when the faults are gone, although the key has expired", async () => {
+    servers.files.set(KEY_URL, key.expired);
     const { errors } = await terraform.try("apply", "-auto-approve");
     expect(errors).toMatch(/found 1 fault:\n +- quota /);
     expect(await billed()).toEqual([]);
@@ -107,7 +100,8 @@ describeWithAws("the early check of a first deployment", (aws) => {
     expect(await terraform.plannedChanges()).toEqual([]);
   });
 
-  test("is the only change for a cluster of an earlier version, and lets it pass with the expired key", async () => {
+  test("is the only change for a cluster of an earlier version, and lets it pass with a revoked key", async () => {
+    servers.files.set(KEY_URL, key.revoked(key.valid));
     synthesize({ hasCheck: false });
     await terraform.apply("-refresh=false");
     synthesize();

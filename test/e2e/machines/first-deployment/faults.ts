@@ -2,7 +2,6 @@ import { VENDORS } from "../../../../lib/machine/software/vendors";
 import { DCOS_INSTALLER } from "../../../../lib/packages/dcos-installer";
 import { TRAEFIK_2 } from "../../../../lib/traefik/daemon/traefik-binary";
 import { sha256 } from "../../../cli/software/vendor-stack";
-import { EXPIRED_ON } from "../../../fakes/vendors/vendor-key";
 import { realTraefikRelease } from "../../../support/services/real-traefik";
 import { JENKINS_PASSWORD } from "./programs";
 import { User } from "./user";
@@ -19,21 +18,13 @@ export interface Fault {
   readonly fix: (user: User) => Promise<void> | void;
 }
 
-export const EXPIRED_KEY: Fault = {
-  cause: ({ vendors, key }) => vendors.files.set(VENDORS.clusterd.key, key.expired),
-  early: new RegExp(`expired on ${EXPIRED_ON}.* mirror.*--allow-expired-keys`),
+/** gpgv calls this key only expired. The server later sends it without the revocation, and its date stops nothing. */
+export const REVOKED_KEY: Fault = {
+  cause: ({ vendors, key }) => vendors.files.set(VENDORS.clusterd.key, key.revoked(key.expired)),
+  early: /is revoked.* ask the repository's owner/,
   onMachine: ({ key }) =>
-    new RegExp(
-      `stopped while installing the packages.* EXPKEYSIG ${key.fingerprint.slice(-16)}.* mirror \\S+ --allow-expired-keys`,
-    ),
-  async fix(user) {
-    user.project.aws("s3", "mb", "s3://example-software");
-    expect(await user.run("mirror", "s3://example-software/mesos", "--allow-expired-keys")).toMatchObject({
-      status: 0,
-      output: expect.stringContaining("SoftwareMirror"),
-    });
-    user.edit("app.synth();", 'new mesos.SoftwareMirror(stack, "Mirror");\napp.synth();');
-  },
+    new RegExp(`stopped while installing the packages.* REVKEYSIG ${key.fingerprint.slice(-16)}.* key is missing or wrong`),
+  fix: ({ vendors, key }) => void vendors.files.set(VENDORS.clusterd.key, key.expired),
 };
 
 export const NO_JENKINS_PASSWORD: Fault = {

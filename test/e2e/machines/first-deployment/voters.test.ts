@@ -23,7 +23,7 @@ describeWithTerraform("with Terraform", () =>
     /** Gives machines empty volumes and a boot that fails. Then runs their boot steps again, when the cause is gone. */
     async function deployWithoutData(hostnames: readonly string[]): Promise<Deployment> {
       const { vendors, key, bench, terraform } = user;
-      vendors.files.set(VENDORS.clusterd.key, key.expired);
+      vendors.files.set(VENDORS.clusterd.key, key.revoked(key.valid));
       for (const machine of hostnames.map((hostname) => bench.machine(hostname))) {
         await machine.run(
           "systemctl stop zookeeper mesos-master; find /var/lib/zookeeper $(cat /etc/mesos-master/work_dir) -mindepth 1 -delete; sync",

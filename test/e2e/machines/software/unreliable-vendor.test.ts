@@ -27,6 +27,12 @@ const VERSIONS = {
   major: ["2.0.0-1"],
 };
 
+interface ClusterdOptions {
+  readonly version?: string;
+  readonly key?: string;
+  readonly isPinned?: boolean;
+}
+
 const SERVICE: MachineFragment = {
   units: [
     { name: "daemon.service", content: "[Service]\nExecStart=/bin/sleep infinity\n[Install]\nWantedBy=multi-user.target\n" },
@@ -67,7 +73,11 @@ describeMachines("a machine with an unreliable vendor", () => {
   });
   afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
-  function clusterd(state: keyof typeof VERSIONS, { version, key = "public.asc" }: Record<string, string> = {}, more = {}) {
+  function clusterd(
+    state: keyof typeof VERSIONS,
+    { version, key = "public.asc", isPinned = true }: ClusterdOptions = {},
+    more = {},
+  ) {
     const { packages } = MesosPackages.clusterd({ version })._installOn("Stack", DEBIAN_12);
     // Without PackageRepository, because that requires HTTPS for keys.
     const repository: AptRepository = {
@@ -76,7 +86,7 @@ describeMachines("a machine with an unreliable vendor", () => {
       uri: `${MIRROR}/${state}`,
       suite: "./",
       components: [],
-      key: { kind: "url", url: `${MIRROR}/${key}`, fingerprints: [fingerprint] },
+      key: { kind: "url", url: `${MIRROR}/${key}`, fingerprints: isPinned ? [fingerprint] : undefined },
     };
     return machineOf(DEBIAN_12, { packages, repositories: [repository], ...SERVICE }, more);
   }
@@ -168,19 +178,30 @@ describeMachines("a machine with an unreliable vendor", () => {
     }),
   );
 
-  test.concurrent("stops at once for an expired key, and an update repairs it after the vendor extended the key", () => {
-    const config = clusterd("complete", { key: "expired.asc" });
-    const look = async (machine: Machine) => {
-      const fix = "A signing key has expired; install from a copy: npx --no-install mesos-constructs mirror s3://bucket/prefix";
-      expect(await messages(machine)).toMatch(new RegExp(`^[^\n]* stopped while .*EXPKEYSIG.* ${fix} --allow-expired-keys\n$`));
-      expect(await machine.try(renderScript(config))).toMatchObject({ status: 1, output: expect.stringContaining(fix) });
-      expect([await state(machine), await secondsSlept(machine)]).toEqual(["inactive", 0]);
-      copyFileSync(join(keys, "public.asc"), join(folder, "expired.asc"));
-      await machine.run(renderScript(config));
+  test.concurrent("boots with a pinned key that has expired, and apt still reads its repository afterwards", () =>
+    booted(renderCloudConfig(clusterd("complete", { key: "expired.asc" })), {}, async (machine) => {
       expect([await installed(machine), await state(machine)]).toEqual([PREFERRED, "active"]);
-    };
-    return booted(renderCloudConfig(config), { expired: 0 }, look, { isBroken: true });
-  });
+      await machine.run("rm /var/lib/apt/lists/*InRelease; apt-get -qq --error-on=any update");
+    }),
+  );
+
+  test.concurrent(
+    "stops at once for an expired key without a pin, and an update repairs it after the vendor extended the key",
+    () => {
+      copyFileSync(join(keys, "expired.asc"), join(folder, "unpinned.asc"));
+      const config = clusterd("complete", { key: "unpinned.asc", isPinned: false });
+      const look = async (machine: Machine) => {
+        const fix = "A signing key has expired; pin its fingerprint, which npx --no-install mesos-constructs check prints";
+        expect(await messages(machine)).toMatch(new RegExp(`^[^\n]* stopped while .*EXPKEYSIG.* ${fix}\n$`));
+        expect(await machine.try(renderScript(config))).toMatchObject({ status: 1, output: expect.stringContaining(fix) });
+        expect([await state(machine), await secondsSlept(machine)]).toEqual(["inactive", 0]);
+        copyFileSync(join(keys, "public.asc"), join(folder, "unpinned.asc"));
+        await machine.run(renderScript(config));
+        expect([await installed(machine), await state(machine)]).toEqual([PREFERRED, "active"]);
+      };
+      return booted(renderCloudConfig(config), { unpinned: 0 }, look, { isBroken: true });
+    },
+  );
 
   test.concurrent("sets up an existing host after its key, index, and download failed, but never with 2.x", () =>
     booted("#cloud-config\nbootcmd:\n", { asc: 300, "pruned.*Release": 615, jar: 930 }, async (machine) => {

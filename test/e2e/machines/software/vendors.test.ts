@@ -36,7 +36,7 @@ import {
 } from "../../../fakes/vendors/default-addresses";
 import { FakeDownloads, started } from "../../../fakes/vendors/fake-downloads";
 import { publishYum, rpm } from "../../../fakes/vendors/repositories";
-import { EXPIRED_ON, VendorKey } from "../../../fakes/vendors/vendor-key";
+import { VendorKey } from "../../../fakes/vendors/vendor-key";
 import { VendorServers } from "../../../fakes/vendors/vendor-servers";
 import { newNetwork } from "../../../support/cluster";
 import { putObjects, putParameter } from "../../../support/embedded-aws";
@@ -184,7 +184,7 @@ describeMachines("all seven constructs with their defaults", () => {
     expect([...ofMachines].filter((url) => !ofCheck.has(url))).toEqual([]);
   });
 
-  test("check reports an expired key, a missing version, and a changed file", async () => {
+  test("check accepts an expired key, and reports a missing version and a changed file", async () => {
     const before = new Map(servers.files);
     servers.files.set(VENDORS.clusterd.key, key.expired).set(TRAEFIK_URL, "a different program");
     publishJenkins(servers, key, fakes, "2.580.3");
@@ -193,14 +193,13 @@ describeMachines("all seven constructs with their defaults", () => {
     before.forEach((content, url) => url === VENDORS.clusterd.key || servers.files.set(url, content));
     expect(problems.sort()).toEqual([
       expect.stringMatching(/^failed download traefik_linux-amd64: .* has changed/),
-      expect.stringMatching(`^failed key ${VENDORS.clusterd.key}: .* expired on ${EXPIRED_ON}; .*--allow-expired-keys`),
       expect.stringMatching(/^failed package jenkins 2.580.2: .* has 2.580.3; set `version`/),
     ]);
   });
 
   test("mirror copies everything, and later a new version of Jenkins", async () => {
     project.aws("s3", "mb", "s3://software");
-    const mirror = () => project.run("mirror", LOCATION, "--allow-expired-keys");
+    const mirror = () => project.run("mirror", LOCATION);
     expect(await mirror()).toMatchObject({ status: 0 });
     publishJenkins(servers, key, fakes, "2.580.3");
     expect(() => withMirror(JenkinsPackages.stable({ version: "2.580.3" }))).toThrow("lacks jenkins 2.580.3");

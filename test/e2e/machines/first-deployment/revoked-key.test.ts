@@ -1,11 +1,11 @@
-import { EXPIRED_KEY } from "./faults";
+import { REVOKED_KEY } from "./faults";
 import { SMALLEST, VOTERS } from "./programs";
 import { askTask, describeStory } from "./story";
 
-describeStory("an expired key", {
+describeStory("a revoked key", {
   stack: "the smallest stack",
   program: SMALLEST,
-  fault: () => EXPIRED_KEY,
+  fault: () => REVOKED_KEY,
   failing: VOTERS,
   ask: askTask,
 });
