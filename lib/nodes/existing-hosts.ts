@@ -107,20 +107,6 @@ export interface ExistingHostsProps extends CommonMachineOptions {
   readonly adopted?: boolean;
 }
 
-const KNOWN: Readonly<Record<keyof ExistingHostsProps, true>> = {
-  operatingSystem: true,
-  domainName: true,
-  hosts: true,
-  access: true,
-  architecture: true,
-  memory: true,
-  batchSize: true,
-  adopted: true,
-  proxy: true,
-  caCertificates: true,
-  ignoreDefaults: true,
-};
-
 /**
  * Existing machines, such as virtual machines outside AWS. The library creates no AWS resources for them. They can run every component that a
  * `NodeGroup` can run.
@@ -228,15 +214,7 @@ export class ExistingHosts extends Construct implements INamedNodes {
 
 const FQDN = literal(text(/^\w([\w.-]*\w)?$/, "a host name or an IPv4 address", "mesos-1.example.com"));
 
-export function checkHosts(path: string, { domainName, hosts, batchSize, ...others }: ExistingHostsProps): void {
-  const unknown = Object.entries(others).filter(([name, value]) => !(name in KNOWN) && value !== undefined);
-  if (unknown.length > 0) {
-    throw new ConfigurationError(path, {
-      what: "options of new machines have no effect on existing hosts",
-      got: unknown.map(([name]) => name).join(", "),
-      fix: "remove them, or use a NodeGroup",
-    });
-  }
+export function checkHosts(path: string, { domainName, hosts, batchSize }: ExistingHostsProps): void {
   checkValue(path, { domainName }, DOMAIN_NAME);
   const [hostnames, addresses] = [hosts.map(({ hostname }) => hostname), hosts.map(({ address }) => address)];
   checkHostNames(path, "hosts", hostnames);

@@ -77,8 +77,8 @@ const SIZE = literal(integer({ min: 1, example: 3 }));
  * Pass the group as `nodes` to components that share its machines. For many agents, use `MesosAgentPool` with `size` instead.
  *
  * Each machine keeps its IP address, data volumes, and DNS records when you replace its instance. An apply never replaces instances because of a
- * changed configuration, image, instance type, or key, so it cannot restart all members at once. Until you replace an instance, every plan lists
- * it as pending. With `access`, rolling updates apply a changed configuration to running machines.
+ * changed configuration, image, instance type, or key, so it cannot restart all members at once. Rolling updates apply a changed configuration to
+ * running machines. Every plan lists the other changes as pending, until you replace the instance.
  *
  * With AWS provider 6, the plan for a new interface names `availability_zone` as the reason for the new instance, but the zone stays.
  *

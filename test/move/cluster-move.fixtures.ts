@@ -28,7 +28,7 @@ export function moved(
   before?.(stack);
   const nodes = new mesos.NodeGroup(stack, "Nodes", { network: newNetwork(stack) });
   const zooKeeper = new mesos.ZooKeeperEnsemble(stack, "ZooKeeper", { nodes, myIds: [4, 5, 6] });
-  const masters = new mesos.MesosMasters(stack, "Masters", { nodes, zooKeeper });
+  const masters = new mesos.MesosMasters(stack, "Masters", { nodes, zooKeeper, security: mesos.ClusterSecurity.open() });
   new mesos.MesosAgentPool(stack, "Agents", { masters, size: 2 });
   new ClusterMove(stack, "Move", { masters, from: [OLD], ...props });
   // Components can also come after the move.

@@ -40,7 +40,10 @@ function protectedIn(stack: TerraformStack) {
   const backedUp = owners("aws_ebs_volume", (_, text) => text.includes("mesos-constructs:backup"));
   expect(owners("aws_dlm_lifecycle_policy", () => true)).toEqual(backedUp);
   return {
-    reached: owners("null_resource", (path, text) => /\/Nodes\/.*rollout/.test(path) && text.includes("local-exec")),
+    reached: owners(
+      "null_resource",
+      (path, text) => /\/Nodes\/.*rollout/.test(path) && !text.includes("remote-exec") && !/(drain|active)/.test(path),
+    ),
     backedUp,
   };
 }

@@ -18,7 +18,7 @@ import {
   OperatingSystem,
   ZooKeeperEnsemble,
 } from "../../lib";
-import { newNetwork, newStack, Synthesized } from "../support/cluster";
+import { newNetwork, newStack, NO_ACCESS, Synthesized } from "../support/cluster";
 import { newAuthority } from "../support/keys/certificate";
 
 const key = (id: string) => `arn:aws:kms:eu-west-1:123456789012:key/${id}`;
@@ -63,7 +63,7 @@ describe("one statement", () => {
   const all = (type: string) => Object.values(synthesized.resources(type));
 
   test("sets the boundary and the tags of every role", () => {
-    expect(all("aws_iam_role")).toMatchObject(Array(4).fill({ permissions_boundary: BOUNDARY, tags: COMPANY.tags }));
+    expect(all("aws_iam_role")).toMatchObject(Array(7).fill({ permissions_boundary: BOUNDARY, tags: COMPANY.tags }));
   });
 
   test("sets image, key, tags, and access of every instance", () => {
@@ -121,10 +121,10 @@ test("defaults of an app reach its stacks, and those of a construct do not reach
   expect(machineIn(stack).role.permissions_boundary).toBe(BOUNDARY);
 });
 
-test("machines that ignore all defaults equal machines without defaults", () => {
+test("machines that ignore all defaults equal machines without defaults or access", () => {
   const text = (machine: object) => JSON.stringify(machine);
   expect(text(machineIn(stackWith(COMPANY), { ignoreDefaults: Object.values(DefaultSetting) }))).toBe(
-    text(machineIn(newStack())),
+    text(machineIn(newStack(), NO_ACCESS)),
   );
 });
 
@@ -190,7 +190,7 @@ describe("is an error", () => {
       new MachineDefaults(stack, "Defaults", { kmsKeyArn: new TerraformVariable(stack, "key", {}).stringValue });
       return stack;
     };
-    expect(() => closedCluster(withReference())).toThrow("must be a literal ARN, because create-secrets runs before the apply");
+    expect(() => closedCluster(withReference())).toThrow("must be a literal ARN, because Terraform does not create the secrets");
     expect(secretsOf(closedCluster(withReference(), key("own")).json).get("/c/tls/authority")?.kmsKeyArn).toBe(key("own"));
   });
 });

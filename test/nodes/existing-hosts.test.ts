@@ -87,7 +87,11 @@ describe("existing hosts", () => {
     const stack = emptyStack();
     const hosts = newHosts(stack, [1]);
     hosts._machines.add(component({ files: [{ path: "/etc/a", content: `${placeholder("private_ip")} \${x}\n` }] }));
-    expect(triggers(stack, "Hosts/host-1", "setup")).toEqual({ fqdn: "host-1.example.internal", address: "10.10.0.1" });
+    expect(triggers(stack, "Hosts/host-1", "setup")).toEqual({
+      fqdn: "host-1.example.internal",
+      address: "10.10.0.1",
+      has_version: "true",
+    });
     expect(printed(triggers(stack, "Hosts/host-1"))).toEqual({
       fqdn: "host-1.example.internal",
       address: "10.10.0.1",
@@ -231,7 +235,7 @@ describe("existing hosts are an error", () => {
     [
       "options of new machines are set",
       { instanceType: "t3.large", image: MachineImage.ami("ami-1"), tags: undefined, access },
-      'options of new machines have no effect on existing hosts, got "instanceType, image"; remove them, or use a NodeGroup',
+      "the property instanceType does not exist and has no effect; remove it",
     ],
   ])("if %s", (_, props, message) => {
     expect(make(props)).toThrow(`[test/Hosts] ${message}`);

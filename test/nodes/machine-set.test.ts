@@ -46,7 +46,12 @@ test("every kind of nodes has a manifest, with addresses that its stack has", ()
     Object.values<{ mesosConstructsNodes: object }>(locals).flatMap((local) => local.mesosConstructsNodes ?? []),
   ).toMatchObject([
     { version: 1, path: "test/Group$${x}", kind: "group", resources: [`aws_instance.${Object.keys(resource.aws_instance)[0]}`] },
-    { version: 1, path: "test/Hosts", kind: "hosts", resources: [`null_resource.${Object.keys(resource.null_resource)[1]}`] },
+    {
+      version: 1,
+      path: "test/Hosts",
+      kind: "hosts",
+      resources: [`null_resource.${Object.keys(resource.null_resource).find((name) => name.includes("setup"))}`],
+    },
     {
       version: 1,
       path: "test/Pool",

@@ -3,7 +3,7 @@ import { HttpTokens, MachineAccess, MachineImage, NodeGroup, OperatingSystem, Si
 import { MachineRole } from "../../lib/machine/machine-fragment";
 import { ComponentSecurityGroup } from "../../lib/network/security-groups/component-security-group";
 import { VolumeName } from "../../lib/nodes/volumes/data-volumes";
-import { newNetwork, newStack, Synthesized, warnings } from "../support/cluster";
+import { newNetwork, newStack, NO_ACCESS, Synthesized, warnings } from "../support/cluster";
 
 function component(nodes: NodeGroup, name: string, role: Partial<MachineRole>, volume?: VolumeName) {
   const { connections } = new ComponentSecurityGroup(nodes, name, {
@@ -77,6 +77,8 @@ describe("a group of named machines", () => {
     expect(Synthesized.of(stack).resource("aws_instance", "Steady/steady-1/instance")).not.toHaveProperty("credit_specification");
     expect(instance).not.toHaveProperty("associate_public_ip_address");
     expect(instance.depends_on).toEqual([
+      expect.stringMatching(/^aws_vpc_security_group_egress_rule\.Zk_Outbound_Http_\w+$/),
+      expect.stringMatching(/^aws_vpc_security_group_egress_rule\.Zk_Outbound_Https_\w+$/),
       expect.stringMatching(/^aws_route53_record\.Zk_zk-1_dns_A_\w+$/),
       expect.stringMatching(/^aws_route53_record\.Zk_zk-1_dns_Ptr_\w+$/),
     ]);
@@ -133,7 +135,12 @@ describe("a group of named machines", () => {
     });
     const synthesized = Synthesized.of(stack);
     expect(synthesized.resources("aws_iam_role")).toEqual({});
-    expect(synthesized.dataTypes).toEqual(["aws_availability_zones", "aws_instances", "aws_ec2_instance_type_offerings"]);
+    expect(synthesized.dataTypes).toEqual([
+      "aws_availability_zones",
+      "aws_region",
+      "aws_instances",
+      "aws_ec2_instance_type_offerings",
+    ]);
     expect(synthesized.resource("aws_instance", "Zk/zk-1/instance")).toMatchObject({
       ami: "ami-1",
       iam_instance_profile: "corp",
@@ -246,7 +253,13 @@ describe("a group of named machines", () => {
   ])("includes the %s in the digest of pending changes", (_, change) => {
     const digest = (props: object) => {
       const stack = newStack();
-      new NodeGroup(stack, "Zk", { network: newNetwork(stack), size: 1, image: MachineImage.ami("ami-1"), ...props });
+      new NodeGroup(stack, "Zk", {
+        network: newNetwork(stack),
+        size: 1,
+        image: MachineImage.ami("ami-1"),
+        ...NO_ACCESS,
+        ...props,
+      });
       return (Synthesized.of(stack).resource("terraform_data", "Zk/zk-1/booted-with").input as { digest: string }).digest;
     };
     expect(digest({})).toBe(digest({}));

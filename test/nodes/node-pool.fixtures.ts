@@ -1,10 +1,10 @@
 import { NodePool, Size } from "../../lib";
 import { ComponentSecurityGroup } from "../../lib/network/security-groups/component-security-group";
-import { newNetwork, newStack } from "../support/cluster";
+import { newNetwork, newStack, NO_ACCESS } from "../support/cluster";
 
 export function pool(props: object = {}) {
   const stack = newStack();
-  const nodes = new NodePool(stack, "Agents", { network: newNetwork(stack), size: 3, ...props });
+  const nodes = new NodePool(stack, "Agents", { network: newNetwork(stack), size: 3, ...NO_ACCESS, ...props });
   const { connections } = new ComponentSecurityGroup(nodes, "Role", {
     networkContext: nodes._machines.networkContext,
     name: "role",

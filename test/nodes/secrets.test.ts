@@ -1,17 +1,18 @@
 import { ref, TerraformStack, Token } from "cdktf";
 import { NodeGroup, NodePool, Secret } from "../../lib";
 import { ComponentSecurityGroup } from "../../lib/network/security-groups/component-security-group";
-import { newNetwork, newStack, Synthesized } from "../support/cluster";
+import { newNetwork, newStack, NO_ACCESS, Synthesized } from "../support/cluster";
 
 const KEY = "arn:aws:kms:eu-west-1:123456789012:key/1";
 const OTHER_KEY = "arn:aws:kms:eu-west-1:123456789012:key/2";
 const ARN = "arn:aws:secretsmanager:eu-west-1:123456789012:secret:db-AbCdEf";
 
+/** Access would need the region too. */
 const kinds = {
   NodeGroup: (stack: TerraformStack, props: object = {}) =>
-    new NodeGroup(stack, "Nodes", { network: newNetwork(stack), size: 2, ...props }),
+    new NodeGroup(stack, "Nodes", { network: newNetwork(stack), size: 2, ...NO_ACCESS, ...props }),
   NodePool: (stack: TerraformStack, props: object = {}) =>
-    new NodePool(stack, "Nodes", { network: newNetwork(stack), size: 2, ...props }),
+    new NodePool(stack, "Nodes", { network: newNetwork(stack), size: 2, ...NO_ACCESS, ...props }),
 };
 
 /** A component with a file for each secret. */

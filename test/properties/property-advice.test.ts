@@ -4,18 +4,18 @@ import { checkProperties } from "../../lib/properties/check-properties";
 import { FOREIGN_NAMES } from "../../lib/properties/foreign-names";
 import { INTERFACES } from "../../lib/properties/property-types";
 import { fixForUnknown, typeAt } from "../../lib/properties/unknown-properties";
-import { newStack, warnings } from "../support/cluster";
+import { newStack } from "../support/cluster";
 
 const check = (type: string, props: object) => () => checkProperties(new Construct(newStack(), "Part"), type, props);
 
 describe("a name from the AWS CDK", () => {
   test.each([
-    ["MarathonApplicationProps", "image", "container.docker.image?"],
+    ["MarathonApplicationProps", "containerImage", "image?"],
     ["MarathonApplicationProps", "environment", "env?"],
     ["MarathonApplicationProps", "desiredCount", "instances?"],
     ["MarathonApplicationProps", "memoryLimitMiB", "mem? Use a value such as Size.mebibytes(512)"],
     ["MarathonApplicationProps", "cpu", "cpus? Use a value such as 0.25 for 256 CPU units"],
-    ["MarathonApplicationProps", "containerPort", "container.portMappings?"],
+    ["MarathonApplicationProps", "containerPort", "port?"],
     ["MarathonApplicationProps", "public", "routes[].internetFacing? Use a value such as true"],
     ["MesosAgentPoolProps", "autoScaling", "scaling?"],
     ["MetronomeJobProps", "image", "docker.image?"],
@@ -55,18 +55,17 @@ describe("a name from the AWS CDK", () => {
     expect(paths.filter((path) => !Object.keys(INTERFACES).some((type) => typeAt(type, path)))).toEqual([]);
   });
 
-  test("gets one warning in a MesosCluster, which names the short form", () => {
-    const stack = newStack();
-    const cluster = new MesosCluster(stack, "Cluster", { name: "prod", agents: { desiredSize: 5 } as never });
-    cluster.addApplication("Shop", { image: "shop:1", containerPort: 80 } as never);
-
-    expect(warnings(stack).filter((warning) => warning.includes("does not exist"))).toEqual([
-      expect.stringMatching(/^test\/Cluster: .* did you mean agents\.size\?/),
-      expect.stringMatching(/^test\/Cluster\/Shop: .* did you mean options\.port\?/),
-    ]);
+  test("gets one error in a MesosCluster, which names the short form", () => {
+    expect(() => new MesosCluster(newStack(), "Cluster", { name: "prod", agents: { desiredSize: 5 } as never })).toThrow(
+      /^\[test\/Cluster\] .* did you mean agents\.size\?$/,
+    );
+    const cluster = new MesosCluster(newStack(), "Cluster", { name: "prod" });
+    expect(() => cluster.addApplication("Shop", { image: "shop:1", containerPort: 80 } as never)).toThrow(
+      /^\[test\/Cluster\/Shop\] .* did you mean options\.port\?.*$/,
+    );
   });
 
-  test("is refused before a method of a strict MesosCluster misses the value", () => {
+  test("is refused before a method of a MesosCluster misses the value", () => {
     const cluster = new MesosCluster(newStack(), "Cluster", { name: "prod" });
     expect(() => cluster.addJob("Report", { command: "./report" } as never)).toThrow(
       /^\[test\/Cluster\/Report\] .* did you mean options\.cmd\?/,
@@ -126,8 +125,8 @@ test.each([
   ["MarathonApplicationProps", {}, 'id is required; use text in quotes, such as "/shop"'],
   ["MetronomeJobProps", { schedule: "@daily" }, 'use an object, such as { cron: "0 3 * * *" }'],
   ["ClusterJobOptions", { dependencies: [{ applicationId: "/db" }] }, "open the port of its route"],
-  ["JenkinsMesosProps", {}, 'agentTemplates is required; use a list, such as [{ label: "java" }]'],
-  ["JenkinsMesosProps", {}, "administrator is required; use an object, such as { password: Secret.fromParameter() }"],
+  ["JenkinsMesosProps", { agentTemplates: 1 }, 'use a list, such as [{ label: "java" }]'],
+  ["JenkinsMesosProps", { administrator: 1 }, "use an object, such as { password: Secret.fromParameter() }"],
 ])("the error for %s with %j has an example that suits the property", (type, props, message) => {
   expect(check(type, props)).toThrow(message);
 });

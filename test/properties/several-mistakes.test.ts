@@ -53,8 +53,8 @@ describe("a newcomer's mistakes in a hardened cluster", () => {
     const props = { marathon, id: "/web", container };
     const typos = { mem: 512, healthCheck: [{ path: "/" }] };
     expect(linesOf(() => new mesos.MarathonApplication(stack, "Web", untyped({ ...props, ...typos })))).toEqual([
+      "[company/Web] the property healthCheck does not exist and has no effect; did you mean healthCheckPath?",
       "[company/Web] mem must be a Size, got 512; use Size.mebibytes(512), for example",
-      "[company/Web] the property healthCheck does not exist and has no effect; did you mean healthChecks?",
     ]);
     expect(linesOf(() => new mesos.MarathonApplication(stack, "Corrected", props))).toEqual(
       containing("container.portMappings of the application /web require a bridge or a named network"),

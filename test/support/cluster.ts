@@ -1,11 +1,14 @@
 import { AwsProvider } from "@cdktf/provider-aws/lib/provider";
 import { App, TerraformStack, Testing } from "cdktf";
-import { ClusterNetwork, ClusterNetworkProps } from "../../lib";
+import { ClusterNetwork, ClusterNetworkProps, DefaultSetting } from "../../lib";
 import { EARLY_CHECK_ADDRESS, EARLY_CHECK_NAME } from "../../lib/contracts/stack/early-check";
 import { isOfRecord } from "../../lib/contracts/stack/record-name";
 import { isSecretsStep } from "../../lib/contracts/stack/secrets-step";
 import { withoutTextLocals } from "../../lib/contracts/stack/text-locals";
 import { WarningId } from "../../lib/core/warning-ids";
+
+/** The options of machines that Terraform does not connect to. */
+export const NO_ACCESS = { access: undefined, ignoreDefaults: [DefaultSetting.ACCESS] };
 
 /** A stack with a provider, ready for constructs. */
 export function newStack(id = "test", app: App = Testing.app()): TerraformStack {

@@ -33,7 +33,7 @@ function platform(tags: Tags, defaultTags?: (stack: TerraformStack) => Tags): Te
   const network = newNetwork(stack, { tags });
   const nodes = new mesos.NodeGroup(stack, "Nodes", { network, instanceType: "m6i.xlarge" });
   const zooKeeper = new mesos.ZooKeeperEnsemble(stack, "ZooKeeper", { nodes });
-  const masters = new mesos.MesosMasters(stack, "Masters", { nodes, zooKeeper });
+  const masters = new mesos.MesosMasters(stack, "Masters", { nodes, zooKeeper, security: mesos.ClusterSecurity.open() });
   new mesos.MesosAgentPool(stack, "Agents", { masters, scaling: mesos.AgentScaling.between(1, 2) });
   new mesos.TraefikDiscovery(stack, "Traefik (internal)", {
     marathon: new mesos.MarathonService(stack, "Marathon", { masters }),

@@ -34,6 +34,7 @@ test("accepts the written files, which contain each program once", () => {
   expect(compare).not.toThrow();
   expect(readdirSync(join(golden, "programs"))).toEqual([
     expect.stringMatching(/^mesos-agent-identity-[0-9a-f]{8}$/),
+    expect.stringMatching(/^mesos-constructs-gpgv-[0-9a-f]{8}$/),
     expect.stringMatching(/^mesos-handover-[0-9a-f]{8}$/),
     expect.stringMatching(/^mesos-keep-alive-[0-9a-f]{8}$/),
     expect.stringMatching(/^mesos-launcher-[0-9a-f]{8}$/),

@@ -89,6 +89,7 @@ describe("the book's cluster", () => {
       "Masters -> ZooKeeper 2181/tcp: Mesos masters to ZooKeeper",
       "ZooKeeper -> 0.0.0.0/0 80/tcp: package repositories",
       "ZooKeeper -> 0.0.0.0/0 443/tcp: package repositories and AWS",
+      "ZooKeeper -> ZooKeeper 2181/tcp: ZooKeeper members ask each other",
       "ZooKeeper -> ZooKeeper 2888/tcp: ZooKeeper followers to their leader",
       "ZooKeeper -> ZooKeeper 3888/tcp: ZooKeeper leader election",
     ]);

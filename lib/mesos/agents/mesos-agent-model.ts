@@ -180,7 +180,7 @@ function allFlags(
     ...(Object.keys(environment).length === 0
       ? {}
       : { executorEnvironmentVariables: { ...environment, ...flags.executorEnvironmentVariables } }),
-    ...(isolators.length === isolation.length ? {} : { isolation: isolators }),
+    ...(isolators.join() === isolation.join() ? {} : { isolation: isolators }),
     ...(allContainerizers.length === containerizers.length ? {} : { containerizers: allContainerizers }),
   };
 }

@@ -93,7 +93,7 @@ describe("the group", () => {
 
   test("exists only while the masters and the rules to reach them do", () => {
     const dependencies = String(pool().group().depends_on);
-    expect(dependencies).toMatch(/aws_instance\.Masters_/);
+    expect(dependencies).toMatch(/null_resource\.Masters_\S+_leader/);
     expect(dependencies).toMatch(/egress_rule\.Workers_Workers-to-Masters/);
     expect(dependencies).toMatch(/ingress_rule\.Workers_Workers-to-ZooKeeper/);
   });
@@ -250,7 +250,7 @@ describe("errors", () => {
   });
 
   test("a guess at the property for spot instances", () => {
-    expect(warnings(pool({ spot: true }).stack)).toEqual([expect.stringContaining("did you mean capacity?")]);
+    expect(() => pool({ spot: true })).toThrow("did you mean capacity?");
   });
 
   test("the user's nodes", () => {

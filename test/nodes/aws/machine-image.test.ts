@@ -1,9 +1,9 @@
 import { NodeGroup, OperatingSystem } from "../../../lib";
-import { newNetwork, newStack, Synthesized } from "../../support/cluster";
+import { newNetwork, newStack, NO_ACCESS, Synthesized } from "../../support/cluster";
 
 function ownersOf(operatingSystem: OperatingSystem): unknown {
   const stack = newStack();
-  new NodeGroup(stack, "Nodes", { network: newNetwork(stack), size: 1, operatingSystem });
+  new NodeGroup(stack, "Nodes", { network: newNetwork(stack), size: 1, operatingSystem, ...NO_ACCESS });
   const { data } = Synthesized.of(stack).json as unknown as { data: { aws_ami: Record<string, { owners: string[] }> } };
   return Object.values(data.aws_ami)[0].owners.map((owner) =>
     owner.replace(/data\.aws_partition\.[\w-]+/, "data.aws_partition.x"),
@@ -23,7 +23,7 @@ test.each([
   ["g5.xlarge", "debian-12-amd64-*", "x86_64", OperatingSystem.DEBIAN_12],
 ])("the instance type %s selects the vendor's image %s", (instanceType, name, architecture, operatingSystem) => {
   const stack = newStack();
-  new NodeGroup(stack, "Nodes", { network: newNetwork(stack), size: 1, instanceType, operatingSystem });
+  new NodeGroup(stack, "Nodes", { network: newNetwork(stack), size: 1, instanceType, operatingSystem, ...NO_ACCESS });
 
   const [{ filter }] = Object.values(Synthesized.of(stack).json.data.aws_ami);
   expect(filter).toContainEqual({ name: "name", values: [name] });

@@ -12,7 +12,7 @@ function warned(defaults: mesos.MachineDefaultsProps, content?: Partial<mesos.Ma
   new mesos.MachineDefaults(stack, "Defaults", defaults);
   const nodes = new mesos.NodeGroup(stack, "Nodes", { network: newNetwork(stack) });
   const zooKeeper = new mesos.ZooKeeperEnsemble(stack, "ZooKeeper", { nodes });
-  const masters = new mesos.MesosMasters(stack, "Masters", { nodes, zooKeeper });
+  const masters = new mesos.MesosMasters(stack, "Masters", { nodes, zooKeeper, security: mesos.ClusterSecurity.open() });
   const fixed = new mesos.MesosAgentPool(stack, "Fixed", { masters });
   const scaling = new mesos.MesosAgentPool(stack, "Scaling", { masters, scaling: mesos.AgentScaling.between(1, 2) });
   if (content !== undefined) {

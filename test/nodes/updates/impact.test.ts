@@ -12,7 +12,7 @@ import {
   NodeGroup,
   ZooKeeperEnsemble,
 } from "../../../lib";
-import { newNetwork, newStack, Synthesized } from "../../support/cluster";
+import { newNetwork, newStack, NO_ACCESS, Synthesized } from "../../support/cluster";
 
 interface Settings {
   readonly masters?: Partial<MesosMastersProps>;
@@ -28,7 +28,7 @@ function cluster({ masters: ofMasters, pool, file = "a", reachesMasters = true }
     network: newNetwork(stack),
     size: 1,
     hostnamePrefix: "node",
-    ...(reachesMasters && { access }),
+    ...(reachesMasters ? { access } : NO_ACCESS),
   });
   const zooKeeper = new ZooKeeperEnsemble(stack, "ZooKeeper", { nodes });
   const masters = new MesosMasters(stack, "Masters", { nodes, zooKeeper, security: ClusterSecurity.open(), ...ofMasters });

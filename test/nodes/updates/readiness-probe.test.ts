@@ -17,7 +17,7 @@ import {
   ZooKeeperEnsemble,
 } from "../../../lib";
 import { NullResource } from "../../../lib/core/null-provider";
-import { newNetwork, newStack, Synthesized } from "../../support/cluster";
+import { newNetwork, newStack, NO_ACCESS, Synthesized } from "../../support/cluster";
 import { emptyStack, newHosts } from "../../support/stacks/hosts";
 import { withPlainReferences } from "../../support/steps/run-step";
 
@@ -180,7 +180,7 @@ test("is one step that other resources can depend on", () => {
 });
 
 test("shows only the first and last name of a large pool", () => {
-  const { stack, masters, agents } = onInstances({ access });
+  const { stack, masters, agents } = onInstances({ access }, NO_ACCESS);
   expect([masters.ready, agents.ready]).toHaveLength(2);
   const asked = step(stack, "Agents");
   expect(asked.host).toContain("local.Masters_Nodes_stephosts");
@@ -198,7 +198,7 @@ test("refers only to resources of its own stack", () => {
   const [first, second] = ["first", "second"].map((id) => newStack(id, app));
   const zooKeeper = new ZooKeeperEnsemble(first, "ZooKeeper", { network: newNetwork(first) });
   const masters = new MesosMasters(first, "Masters", { zooKeeper, access, security: ClusterSecurity.open() });
-  const agents = new MesosAgentPool(second, "Agents", { masters });
+  const agents = new MesosAgentPool(second, "Agents", { masters, ...NO_ACCESS });
   expect(agents.ready).toBeDefined();
   [first, second].forEach((stack) => stack.prepareStack());
   expect(step(second, "Agents").dependsOn).toEqual(["aws_instance.Agents_Nodes_instance"]);
@@ -207,7 +207,7 @@ test("refers only to resources of its own stack", () => {
 
 describe("ready is an error if", () => {
   test("the machines have no access", () => {
-    const { stack, network, zooKeeper, masters, agents } = onInstances();
+    const { stack, network, zooKeeper, masters, agents } = onInstances(NO_ACCESS);
     expect(() => zooKeeper.ready).toThrow(
       "[test/ZooKeeper] ready needs access to a named machine of test/ZooKeeper/Nodes; " +
         "set `access` on its NodeGroup or ExistingHosts; NodePool is not supported",

@@ -14,7 +14,7 @@ import {
 } from "../../../lib";
 import { withoutPoolLocals } from "../../../lib/contracts/stack/pool-locals";
 import { NullResource } from "../../../lib/core/null-provider";
-import { newNetwork, newStack, Synthesized, warnings } from "../../support/cluster";
+import { newNetwork, newStack, NO_ACCESS, Synthesized, warnings } from "../../support/cluster";
 import { emptyStack, newHosts } from "../../support/stacks/hosts";
 import { Step, steps } from "../../support/steps/steps";
 
@@ -214,8 +214,8 @@ describe("a pool", () => {
   });
 
   test("rejects batchSize without access", () => {
-    expect(() => cluster({ batchSize: 5, access: undefined })).toThrow(
-      "[test/Agents/Nodes] batchSize has no effect without access; set access, or remove batchSize",
+    expect(() => cluster({ batchSize: 5, ...NO_ACCESS })).toThrow(
+      "[test/Agents/Nodes] batchSize has no effect without access; remove batchSize, or remove DefaultSetting.ACCESS from ignoreDefaults",
     );
   });
 
@@ -248,7 +248,7 @@ test.each([
 });
 
 test("without access, plans list pending changes and no remote steps run", () => {
-  const json = Synthesized.of(cluster({ access: undefined }));
+  const json = Synthesized.of(cluster({ ...NO_ACCESS }));
   expect(Object.keys(json.resources("null_resource")).filter((path) => path.startsWith("Agents/"))).toEqual([]);
   expect(Object.keys(json.json.check)).toContainEqual(expect.stringMatching(/^Agents_Nodes_pendingchanges_/));
 });

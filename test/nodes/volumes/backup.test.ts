@@ -24,9 +24,9 @@ function ensemble(props: Partial<ZooKeeperEnsembleProps>, stack = newStack()): S
   return Synthesized.of(stack);
 }
 
-function cluster(backup?: BackupProps): Synthesized {
+function cluster(backup?: BackupProps, ignoreDefaults?: DefaultSetting[]): Synthesized {
   const stack = newStack();
-  new MachineDefaults(stack, "Defaults", { backup });
+  new MachineDefaults(stack, "Defaults", { backup, ignoreDefaults });
   const zooKeeper = new ZooKeeperEnsemble(stack, "ZooKeeper", { network: newNetwork(stack), size: 1 });
   const masters = new MesosMasters(stack, "Masters", { zooKeeper, size: 1, security: ClusterSecurity.open() });
   new MesosAgentPool(stack, "Agents", { masters, size: 2 });
@@ -36,20 +36,20 @@ function cluster(backup?: BackupProps): Synthesized {
 const policyOf = (stack: Synthesized) => stack.resource("aws_dlm_lifecycle_policy", "ZooKeeper/Nodes/Backup/policy");
 
 describe("backup", () => {
-  test("in the defaults selects the volumes of ZooKeeper and the masters, each for its own policy, and no agent's", () => {
-    const stack = cluster({});
+  test("selects the volumes of ZooKeeper, the masters, and the agents by default, each for its own policy", () => {
+    const stack = cluster();
     const targets = Object.values(stack.resources("aws_dlm_lifecycle_policy")).map(
       ({ policy_details: details }) => (details as { target_tags: Record<string, string> }).target_tags[TAG],
     );
     const tags = Object.values(stack.resources("aws_ebs_volume")).map(({ tags }) => (tags as Record<string, string>)[TAG]);
-    expect(tags).toEqual([...targets, undefined]);
-    expect(new Set(targets).size).toBe(2);
+    expect(tags).toEqual(targets);
+    expect(new Set(targets).size).toBe(3);
     // The same program can run twice in one account.
     expect(targets[0]).toMatch(/^\$\{aws_route53_zone\./);
   });
 
   test("changes neither instances nor attachments", () => {
-    const [before, after] = [cluster(), cluster({})];
+    const [before, after] = [cluster(undefined, [DefaultSetting.BACKUP]), cluster()];
     for (const type of ["aws_instance", "aws_volume_attachment", "aws_network_interface", "terraform_data"]) {
       expect(after.resources(type)).toEqual(before.resources(type));
     }
@@ -105,7 +105,7 @@ describe("backup", () => {
     new MachineContent(stack, "Cache", { nodes, volumes: [{ deviceName: "/dev/sdq", mountPoint: "/mnt/q" }] });
     const volumes = Object.entries(Synthesized.of(stack).resources("aws_ebs_volume"));
     const covered = volumes.filter(([, { tags }]) => TAG in (tags as object)).map(([path]) => path.replace(/.*\//, ""));
-    expect(covered).toEqual(["mesos-agent-volume", "sdp-volume"]);
+    expect(covered).toEqual(["zookeeper-volume", "mesos-master-volume", "mesos-agent-volume", "sdp-volume"]);
     new MesosAgentPool(stack, "Workers", { ...common, scaling: AgentScaling.between(1, 2) });
     expect(() => Synthesized.of(stack)).toThrow("backup.includeAgents requires agents with data volumes");
   });
