@@ -1,6 +1,7 @@
 import { Testing, Token } from "cdktf";
 import {
   ClusterNetwork,
+  DefaultSetting,
   MachineAccess,
   NodeGroup,
   OperatingSystem,
@@ -15,6 +16,8 @@ function ensemble(props: object = {}, id = "ZooKeeper") {
   const network = newNetwork(stack);
   return { stack, network, zooKeeper: new ZooKeeperEnsemble(stack, id, { network, ...props }) };
 }
+
+const withoutAccess = { ignoreDefaults: [DefaultSetting.ACCESS] };
 
 describe("an ensemble", () => {
   test("creates three machines in three zones by default", () => {
@@ -39,7 +42,7 @@ describe("an ensemble", () => {
   });
 
   test("opens the quorum and election ports only to its members", () => {
-    const ingress = Object.values(Synthesized.of(ensemble().stack).resources("aws_vpc_security_group_ingress_rule"));
+    const ingress = Object.values(Synthesized.of(ensemble(withoutAccess).stack).resources("aws_vpc_security_group_ingress_rule"));
     expect(ingress.map((rule) => rule.from_port).sort()).toEqual([2888, 3888]);
     for (const rule of ingress) {
       expect(rule.referenced_security_group_id).toBe(rule.security_group_id);
@@ -61,7 +64,7 @@ describe("an ensemble", () => {
         'quorum, got "mntr", "ruok"; add srvr',
     );
     expect(() => ensemble({ access, fourLetterWordWhitelist: ["srvr"] })).not.toThrow();
-    expect(() => ensemble({ fourLetterWordWhitelist: ["ruok"] })).not.toThrow();
+    expect(() => ensemble({ ...withoutAccess, fourLetterWordWhitelist: ["ruok"] })).not.toThrow();
     // Old versions answer all commands.
     const centos = { operatingSystem: OperatingSystem.CENTOS_7, image: MachineImage.ami("ami-1") };
     expect(() => ensemble({ access, fourLetterWordWhitelist: ["ruok"], ...centos })).not.toThrow();
@@ -72,7 +75,7 @@ describe("an ensemble", () => {
     expect(synthesized.resources("aws_security_group")).toEqual({});
     expect(
       Object.values(synthesized.resources("aws_vpc_security_group_ingress_rule")).map((rule) => rule.security_group_id),
-    ).toEqual(["sg-1", "sg-1"]);
+    ).toEqual(["sg-1", "sg-1", "sg-1"]);
   });
 
   test("warns about a single member and about a discontinued repository", () => {
@@ -132,7 +135,10 @@ describe("an ensemble", () => {
   });
 
   test("without access, records its members after their instances are created", () => {
-    const { depends_on } = Synthesized.of(ensemble().stack).resource("aws_ssm_parameter", "ZooKeeper/membership/record");
+    const { depends_on } = Synthesized.of(ensemble(withoutAccess).stack).resource(
+      "aws_ssm_parameter",
+      "ZooKeeper/membership/record",
+    );
     expect(depends_on).toEqual([1, 2, 3].map((n) => expect.stringContaining(`aws_instance.ZooKeeper_Nodes_zookeeper-${n}`)));
   });
 

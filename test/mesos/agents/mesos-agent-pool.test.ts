@@ -91,6 +91,7 @@ describe("agents", () => {
       "Masters -> Agents 5051",
       "Masters -> Masters 5050",
       "Masters -> ZooKeeper 2181",
+      "ZooKeeper -> ZooKeeper 2181",
       "ZooKeeper -> ZooKeeper 2888",
       "ZooKeeper -> ZooKeeper 3888",
     ]);

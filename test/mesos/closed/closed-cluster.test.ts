@@ -7,6 +7,7 @@ import {
   FrameworkProgram,
   JenkinsMesos,
   JenkinsPackages,
+  JenkinsTls,
   MachineAccess,
   MachineCertificates,
   MarathonApplication,
@@ -215,6 +216,7 @@ test("Jenkins follows with a plugin that can authenticate", () => {
     ...jenkins,
     nativeJavaLibrary,
     plugins,
+    tls: JenkinsTls.none(),
     packages: JenkinsPackages.stable({ version: "2.190.3" }),
   });
   Synthesized.of(stack);
@@ -243,7 +245,7 @@ describe("steps", () => {
 
   test("a new framework has its final identity", () => {
     const [during, after] = [cluster({ security: authenticate }), cluster()].map(({ stack, marathon }) => {
-      marathon({ frameworkName: "apps", size: 1 });
+      marathon({ frameworkName: "apps", size: 1, options: { mesosRole: "marathon" } });
       return machine(stack, "apps")
         .file("/etc/default/marathon-apps")
         ?.match(/^MARATHON_.*/gm);
@@ -308,7 +310,7 @@ test.each<[string, (made: ReturnType<typeof cluster>) => unknown]>([
   ["step must not be undefined", () => ClusterSecurity.closed({ parameters, step: undefined })],
   ["requires openFrameworks", () => ClusterSecurity.closed({ parameters, step: ClosingStep.AUTHENTICATE })],
   ["openFrameworks requires step", () => ClusterSecurity.closed({ parameters, openFrameworks: [] })],
-  ["tls cannot be combined with security", () => cluster({ tls: MesosTls.server(MachineCertificates.fromParameters("/t")) })],
+  ["tls is not allowed in a hardened cluster", () => cluster({ tls: MesosTls.server(MachineCertificates.fromParameters("/t")) })],
   ["authentication.frameworks must be true", () => cluster({ authentication: { frameworks: false } })],
   ["must have its own principal", () => cluster({ authentication: { agents: { principal: "admin", secret } } })],
   [
@@ -345,7 +347,10 @@ test.each<[string, (made: ReturnType<typeof cluster>) => unknown]>([
     "backupLocation in S3 requires dedicated machines",
     ({ marathon }) => marathon({ options: { backupLocation: "s3://bucket/key" } }),
   ],
-  ["readOnlyPort requires a hardened cluster", () => cluster({ security: undefined }).marathon({ readOnlyPort: 8000 })],
+  [
+    "readOnlyPort has no effect",
+    () => cluster({ security: ClusterSecurity.open() }).marathon({ readOnlyPort: 8000, readyForSecrets: false }),
+  ],
   [
     "pods cannot run in a hardened cluster",
     ({ stack, marathon }) => new MarathonPod(stack, "P", { marathon: marathon(), definition: { id: "/p" } }),

@@ -75,6 +75,7 @@ describe("masters", () => {
     expect(edges(Synthesized.of(withMasters().stack))).toEqual([
       "Masters -> Masters 5050",
       "Masters -> ZooKeeper 2181",
+      "ZooKeeper -> ZooKeeper 2181",
       "ZooKeeper -> ZooKeeper 2888",
       "ZooKeeper -> ZooKeeper 3888",
     ]);
