@@ -15,6 +15,7 @@ import { CdkCli } from "./cdk-cli";
 import { checkIsolation, isolated, Stack, stackTexts } from "./isolation";
 import { keepRunning } from "./keep";
 import { report } from "./report";
+import { addSecretsProgram } from "./secrets-program";
 import { State } from "./state";
 import { completeCloudConfig } from "./stored-boot";
 
@@ -86,6 +87,7 @@ function setUp(stacks: readonly Stack[]): void {
 
 async function deploy(stacks: readonly Stack[], cluster: SynthesizedCluster): Promise<void> {
   setActivity("Starting the emulated AWS");
+  addSecretsProgram(DEPLOYMENT);
   const aws = await EmbeddedAws.start();
   try {
     const environment = isolated(withoutMachines(aws.environment(terraformEnvironment(providersOf(stacks)))));

@@ -17,7 +17,7 @@ const COMMANDS = [
   ["npm run deploy", "show the plan, ask, and deploy"],
   [`${LAUNCHER} status`, "show the deployed cluster's health"],
   ["npm run output", "show the deployed cluster's addresses"],
-  ["npm run destroy", "delete the cluster"],
+  ["npm run destroy", "delete a trial, or a cluster with deletionProtection: false"],
 ];
 
 /** The last output of the command. */
