@@ -15,6 +15,7 @@ describeWithTerraform("the demo", () => {
 
     expect(result).toEqual({ status: 0, errors: [] });
     expect(log).toContain("Apply complete!");
+    expect(log).toContain("mesos-constructs: created /mesos/prod/tls/authority-key");
     // Providers from a local mirror have checksums only for this platform.
     expect(log.match(/\bWarning: (?!Incomplete lock file).*/g)).toBeNull();
 

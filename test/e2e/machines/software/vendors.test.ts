@@ -69,7 +69,13 @@ function addAllSeven(stack: TerraformStack, jenkins?: JenkinsPackages): void {
   new MesosAgentPool(stack, "Agents", { nodes, masters, resources: MesosResources.parse("mem:2048") });
   const marathon = new MarathonService(stack, "Marathon", { masters, heapSize });
   new MetronomeService(stack, "Metronome", { masters, heapSize });
-  new TraefikDiscovery(stack, "Traefik", { marathon, nodes, domain: "marathon", privateZone: false });
+  new TraefikDiscovery(stack, "Traefik", {
+    marathon,
+    nodes,
+    domain: "marathon",
+    privateZone: false,
+    binary: { version: "1.7.33" },
+  });
   new JenkinsMesos(stack, "Jenkins", {
     masters,
     packages: jenkins,
