@@ -85,7 +85,8 @@ describe("a large pool", () => {
   });
 
   test("has its user data and its scripts in locals", () => {
-    const { resource } = Synthesized.of(cluster().stack).json;
+    // The lookup of the zone is an expression, which no local can hold.
+    const { resource } = Synthesized.of(cluster({ access, zoneAware: false }).stack).json;
     const blocks = Object.values({ ...resource.aws_instance, ...resource.null_resource }).filter((block) => "for_each" in block);
     const lengths = blocks.map((block) => JSON.stringify(block.user_data_base64 ?? block.provisioner).length);
 

@@ -2,18 +2,18 @@ import childProcess from "child_process";
 import { TerraformStack } from "cdktf";
 import { Construct } from "constructs";
 import { MachineAccess, MachineImage, MachineOptions, NodeGroup, NodePool } from "../../../lib";
-import { newNetwork, newStack, Synthesized } from "../../support/cluster";
+import { newNetwork, newStack, NO_ACCESS, Synthesized } from "../../support/cluster";
 
 const KMS_KEY = "arn:aws:kms:eu-west-1:123456789012:key/1";
 const access = MachineAccess.systemsManager();
 
-/** A group and a pool inside another construct. */
+/** A group and a pool inside another construct, without access unless the options have one. */
 function machines(options: MachineOptions = {}): TerraformStack {
   const stack = newStack();
   const network = newNetwork(stack);
   const cluster = new Construct(stack, "Cluster");
-  new NodeGroup(cluster, "Named", { network, size: 1, ...options });
-  new NodePool(cluster, "Pool", { network, size: 2, ...options });
+  new NodeGroup(cluster, "Named", { network, size: 1, ...NO_ACCESS, ...options });
+  new NodePool(cluster, "Pool", { network, size: 2, ...NO_ACCESS, ...options });
   return stack;
 }
 

@@ -2,7 +2,7 @@ import { gzipSync } from "zlib";
 import { MachineAccess, MachineContent, NodeGroup, NodePool, SynthesizedCluster, ZooKeeperEnsemble } from "../../../lib";
 import { mapTexts } from "../../../lib/core/plain-object";
 import { inShortParts } from "../../../lib/terraform/texts/text-table";
-import { newNetwork, newStack, Synthesized } from "../../support/cluster";
+import { newNetwork, newStack, NO_ACCESS, Synthesized } from "../../support/cluster";
 import { largeText } from "../../support/inputs/large-content";
 import { newHosts } from "../../support/stacks/hosts";
 import { evaluate } from "../../support/terraform/evaluate";
@@ -11,7 +11,7 @@ const TEXT = largeText();
 
 function stackWith(content: string, Nodes: typeof NodeGroup | typeof NodePool, access?: MachineAccess) {
   const stack = newStack();
-  const nodes = new Nodes(stack, "Nodes", { network: newNetwork(stack), size: 1, access });
+  const nodes = new Nodes(stack, "Nodes", { network: newNetwork(stack), size: 1, ...NO_ACCESS, access });
   new MachineContent(stack, "Mine", { nodes, files: [{ path: "/etc/large", content, owner: "web" }] });
   if (nodes instanceof NodeGroup) {
     new ZooKeeperEnsemble(stack, "ZooKeeper", { nodes });

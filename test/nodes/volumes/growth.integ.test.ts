@@ -1,11 +1,17 @@
 import { MachineImage, Size, ZooKeeperEnsemble } from "../../../lib";
-import { newNetwork, newStack, Synthesized } from "../../support/cluster";
+import { newNetwork, newStack, NO_ACCESS, Synthesized } from "../../support/cluster";
 import { evaluate } from "../../support/terraform/evaluate";
 
 function synthesized(gibibytes: number): Synthesized {
   const stack = newStack();
   const dataVolume = { size: Size.gibibytes(gibibytes) };
-  new ZooKeeperEnsemble(stack, "Zk", { network: newNetwork(stack), size: 1, image: MachineImage.ami("ami-1"), dataVolume });
+  new ZooKeeperEnsemble(stack, "Zk", {
+    network: newNetwork(stack),
+    size: 1,
+    image: MachineImage.ami("ami-1"),
+    dataVolume,
+    ...NO_ACCESS,
+  });
   return Synthesized.of(stack);
 }
 
