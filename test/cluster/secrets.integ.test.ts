@@ -33,17 +33,12 @@ test.each<[string, Secrets]>([
   expect(platformWith(secrets)).toEqual(withoutSecrets);
 });
 
-test("readyForSecrets: false hides variables only after the first secret", () => {
-  const props = { marathon: { readyForSecrets: false } };
+test("readyForSecrets: false shows the variables, and therefore refuses secrets", () => {
+  const props = { marathon: { readyForSecrets: false }, metronome: { readyForSecrets: false } };
 
   expect(platformWith({}, props).machines).not.toEqual(withoutSecrets.machines);
-  expect(platformWith({ application: { PASSWORD } }, props).machines).toEqual(withoutSecrets.machines);
-});
-
-test("a template of Traefik keeps all fields of applications until the first secret", () => {
-  const traefik = { binary: { version: "1.7.33" }, template: "[backends]" };
-
-  expect(platformWith({}, { traefik })).toEqual(platformWith({}, { traefik, marathon: { readyForSecrets: false } }));
+  expect(() => platformWith({ application: { PASSWORD } }, props)).toThrow("require readyForSecrets of test/Cluster/Marathon");
+  expect(() => platformWith({ job: { PASSWORD } }, props)).toThrow("require readyForSecrets of test/Cluster/Metronome");
 });
 
 test("a cluster without secrets gets no warning about them", () => {

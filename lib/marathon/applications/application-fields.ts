@@ -101,7 +101,7 @@ export interface ApplicationFields {
   /**
    * Number of instances.
    *
-   * @default - 1
+   * @default - 1. With `resilientApplications`, 2 if it has an HTTP check or route, and no volume
    */
   readonly instances?: number;
 
@@ -230,7 +230,7 @@ export interface MarathonDocker {
   /**
    * Whether to pull the image even if the agent has it.
    *
-   * @default - false
+   * @default - false. With `resilientApplications`, true for the tag `latest` or no tag, unless the application has a volume
    */
   readonly forcePullImage?: boolean;
 
@@ -595,7 +595,7 @@ export interface MarathonHealthCheck {
    *
    * Whole seconds, at least 1.
    *
-   * @default - 60 seconds
+   * @default - 60 seconds. With `resilientApplications`, usually 10 seconds for a check over the network
    */
   readonly interval?: Duration;
 

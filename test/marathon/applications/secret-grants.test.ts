@@ -252,7 +252,8 @@ describe("the frameworks' logs", () => {
   test("omit variables", () => {
     expect(logback(application({ ...WEB, secretEnv }).stack, "marathon")).toContain("%replace(%message){");
     expect(logback(job({ id: "a", cmd: "run", secretEnv }).stack, "metronome")).toContain("- %replace(%message){");
-    expect(logback(job().stack, "metronome")).not.toContain("%replace");
+    expect(logback(job().stack, "metronome")).toContain("- %replace(%message){");
+    expect(logback(job(undefined, undefined, { readyForSecrets: false }).stack, "metronome")).not.toContain("%replace");
   });
 
   test("cause a warning with the user's Logback file", () => {
