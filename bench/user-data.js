@@ -7,6 +7,9 @@ const { AwsProvider } = require("@cdktf/provider-aws/lib/provider");
 const { TerraformStack } = require("cdktf");
 const {
   ClusterNetwork,
+  ClusterSecurity,
+  DefaultSetting,
+  MachineDefaults,
   MachineImage,
   MarathonPackages,
   MarathonService,
@@ -94,18 +97,22 @@ function machinesOf({ packages, nativeJavaLibrary, ...machines }) {
     constructor(scope, id) {
       super(scope, id);
       new AwsProvider(this, "aws", { region: "eu-west-1" });
+      // Most of these systems have no agent of Systems Manager.
+      new MachineDefaults(this, "Defaults", { ignoreDefaults: [DefaultSetting.ACCESS] });
       const network = new ClusterNetwork(this, "Network", {
         cidrBlock: "10.20.0.0/16",
         availabilityZones: ["eu-west-1a", "eu-west-1b", "eu-west-1c"],
         domainName: "mesos.example.internal",
       });
       const zooKeeper = new ZooKeeperEnsemble(this, "ZooKeeper", { ...machines, network });
-      const masters = new MesosMasters(this, "Masters", { ...machines, packages, zooKeeper });
+      // Old systems cannot be hardened.
+      const security = ClusterSecurity.open();
+      const masters = new MesosMasters(this, "Masters", { ...machines, packages, zooKeeper, security });
       new MesosAgentPool(this, "Agents", { ...machines, packages, masters });
       const shared = (name, options) => {
         const nodes = new NodeGroup(this, name, { ...machines, network, ...options });
         const ensemble = new ZooKeeperEnsemble(this, `${name}ZooKeeper`, { nodes });
-        return new MesosMasters(this, `${name}Masters`, { packages, nodes, zooKeeper: ensemble });
+        return new MesosMasters(this, `${name}Masters`, { packages, nodes, zooKeeper: ensemble, security });
       };
       shared("Both");
       const services = (name, marathon, metronome, options) => {

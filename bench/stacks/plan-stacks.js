@@ -14,7 +14,7 @@ const { existingHosts, mastersOn, votersInAws } = require("./voters");
 const AGENTS = {
   pool(stack, size) {
     const masters = mastersOn(stack, votersInAws(stack));
-    new mesos.MesosAgentPool(stack, "Agents", { masters, size, access: mesos.MachineAccess.systemsManager() });
+    new mesos.MesosAgentPool(stack, "Agents", { masters, size });
   },
   hosts(stack, size) {
     const masters = mastersOn(stack, existingHosts(stack, "master", "10.1", 3));

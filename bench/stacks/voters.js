@@ -11,8 +11,7 @@ function votersInAws(stack) {
     availabilityZones: ["eu-west-1a", "eu-west-1b", "eu-west-1c"],
     domainName: DOMAIN,
   });
-  const access = mesos.MachineAccess.systemsManager();
-  return new mesos.NodeGroup(stack, "Nodes", { network, hostnamePrefix: "master", instanceType: "m6i.xlarge", access });
+  return new mesos.NodeGroup(stack, "Nodes", { network, hostnamePrefix: "master", instanceType: "m6i.xlarge" });
 }
 
 /**
@@ -32,10 +31,10 @@ function existingHosts(stack, id, network, size) {
   });
 }
 
-/** ZooKeeper and the masters on the same machines. */
+/** ZooKeeper and the masters on the same machines. They are open, because existing hosts cannot be hardened. */
 function mastersOn(stack, nodes) {
   const zooKeeper = new mesos.ZooKeeperEnsemble(stack, "ZooKeeper", { nodes });
-  return new mesos.MesosMasters(stack, "Masters", { nodes, zooKeeper });
+  return new mesos.MesosMasters(stack, "Masters", { nodes, zooKeeper, security: mesos.ClusterSecurity.open() });
 }
 
 module.exports = { existingHosts, mastersOn, votersInAws };

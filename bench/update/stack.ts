@@ -1,6 +1,7 @@
 import { KeyPair } from "@cdktf/provider-aws/lib/key-pair";
 import { TerraformStack } from "cdktf";
 import {
+  ClusterSecurity,
   Duration,
   MachineImage,
   MesosAgentPool,
@@ -36,7 +37,13 @@ export function stackWith(vendor: VendorRepository) {
     const nodes = new NodeGroup(stack, "Nodes", { network: newNetwork(stack), ...machines, size: 3, hostnamePrefix: "node" });
     const zooKeeper = new ZooKeeperEnsemble(stack, "ZooKeeper", { nodes, heapSize: Size.mebibytes(256) });
     const value = Duration.minutes(minutes);
-    const masters = new MesosMasters(stack, "Masters", { nodes, zooKeeper, packages, flags: { offerTimeout: value } });
+    const masters = new MesosMasters(stack, "Masters", {
+      nodes,
+      zooKeeper,
+      packages,
+      security: ClusterSecurity.open(),
+      flags: { offerTimeout: value },
+    });
     new MesosAgentPool(stack, "Agents", { masters, packages, ...machines, size: 3, flags: { gcDelay: value } });
     return stack;
   };

@@ -32,8 +32,14 @@ export class SmallCluster extends TerraformStack {
     const nodes = new NodeGroup(this, "Nodes", { network, size: 3, hostnamePrefix: "mesos" });
 
     const zooKeeper = new ZooKeeperEnsemble(this, "ZooKeeper", { nodes });
-    // Every task can become root on these machines. For production, see docs/composing.md.
-    const masters = new MesosMasters(this, "Masters", { nodes, zooKeeper, cluster: "small", security: ClusterSecurity.open() });
+    const masters = new MesosMasters(this, "Masters", {
+      nodes,
+      zooKeeper,
+      cluster: "small",
+      // Every task can become root on these machines. For production, see docs/composing.md.
+      security: ClusterSecurity.open(),
+      deletionProtection: false,
+    });
     // Tasks get 2 of the 4 GiB of a machine. The rest is for ZooKeeper, the master, and the system.
     new MesosAgentPool(this, "Agents", { nodes, masters, zoneAware: false, resources: MesosResources.parse("mem:2048") });
   }

@@ -18,7 +18,7 @@ import {
   templateWarnings,
   unplacedTemplates,
 } from "./agents/template-placement";
-import { configurationFindings } from "./casc/warnings";
+import { configurationWarnings } from "./casc/warnings";
 import { managedOptions } from "./controller/jenkins-java-options";
 import type { JenkinsMesos } from "./jenkins-mesos";
 import { ResolvedJenkins } from "./jenkins-setup";
@@ -48,7 +48,7 @@ export function warnAboutBuilds(
 
   checkLater(jenkins, () => {
     const isBlocked = blockedPorts(jenkins);
-    return configurationFindings(model, _machines.builders[0].original, (port) => isBlocked(jenkins, port));
+    return { warnings: configurationWarnings(model, _machines.builders[0].original, (port) => isBlocked(jenkins, port)) };
   });
 
   checkLater(jenkins, () => unplacedTemplates(templates, pools, masters));

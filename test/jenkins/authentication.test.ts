@@ -1,4 +1,4 @@
-import { JenkinsMesos, MesosMasters, Secret, ZooKeeperEnsemble } from "../../lib";
+import { ClusterSecurity, JenkinsMesos, MesosMasters, Secret, ZooKeeperEnsemble } from "../../lib";
 import { newNetwork, newStack } from "../support/cluster";
 import { LEAST, machineOf } from "./jenkinses";
 
@@ -8,7 +8,7 @@ function relaySettings(frameworks: boolean, hasCredential: boolean): object {
   const zooKeeper = new ZooKeeperEnsemble(stack, "ZooKeeper", { network: newNetwork(stack) });
   const authentication = { frameworks, operator: { principal: "operator", secret } };
   new JenkinsMesos(stack, "Jenkins", {
-    masters: new MesosMasters(stack, "Masters", { zooKeeper, authentication }),
+    masters: new MesosMasters(stack, "Masters", { zooKeeper, authentication, security: ClusterSecurity.open() }),
     ...LEAST,
     authentication: hasCredential ? { principal: "ci", secret } : undefined,
   });

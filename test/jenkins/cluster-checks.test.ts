@@ -1,4 +1,12 @@
-import { JenkinsMesos, MachineAccess, MesosAgentPool, MesosMasters, MesosPackages, ZooKeeperEnsemble } from "../../lib";
+import {
+  ClusterSecurity,
+  JenkinsMesos,
+  MachineAccess,
+  MesosAgentPool,
+  MesosMasters,
+  MesosPackages,
+  ZooKeeperEnsemble,
+} from "../../lib";
 import { newNetwork, newStack, Synthesized, warnings } from "../support/cluster";
 import { LEAST, withJenkins } from "./jenkinses";
 
@@ -22,7 +30,10 @@ test("rejects masters that plugin 2.0 would refuse", () => {
     const stack = newStack();
     const zooKeeper = new ZooKeeperEnsemble(stack, "ZooKeeper", { network: newNetwork(stack) });
     const packages = MesosPackages.archive({ version, url: "https://files.example.com/mesos.tar.gz", sha256: "0".repeat(64) });
-    new JenkinsMesos(stack, "Jenkins", { masters: new MesosMasters(stack, "Masters", { zooKeeper, packages }), ...LEAST });
+    new JenkinsMesos(stack, "Jenkins", {
+      masters: new MesosMasters(stack, "Masters", { zooKeeper, packages, security: ClusterSecurity.open() }),
+      ...LEAST,
+    });
   };
   expect(withMesos("1.8.1")).toThrow('masters must run Mesos 1.9.0 or later for the mesos plugin 2.0, got "1.8.1"');
   expect(withMesos("1.9.0")).not.toThrow();

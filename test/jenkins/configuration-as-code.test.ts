@@ -8,7 +8,8 @@ const SITE = `jenkins:
   clouds:
     - amazonEC2: { name: ec2 }
 `;
-const LDAP = "jenkins:\n  securityRealm:\n    ldap: { password: '${readFile:/etc/jenkins/ldap}' }\n";
+const LDAP =
+  "jenkins:\n  authorizationStrategy: globalMatrix\n  securityRealm:\n    ldap: { password: '${readFile:/etc/jenkins/ldap}' }\n";
 
 test("loads the user's files unchanged, and the library's cloud last", () => {
   const machine = machineOf(withJenkins(files(SITE, LDAP)));

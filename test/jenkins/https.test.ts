@@ -1,5 +1,5 @@
 import { Fn, TerraformVariable } from "cdktf";
-import { ClusterNetwork, JenkinsMesos, MesosMasters, SynthesizedCluster, ZooKeeperEnsemble } from "../../lib";
+import { ClusterNetwork, ClusterSecurity, JenkinsMesos, MesosMasters, SynthesizedCluster, ZooKeeperEnsemble } from "../../lib";
 import { newStack, Synthesized } from "../support/cluster";
 import { newHosts } from "../support/stacks/hosts";
 import { LEAST, machineOf, OWN_TLS, withJenkins, withOldJenkins } from "./jenkinses";
@@ -118,7 +118,10 @@ test("an internal load balancer needs two zones", () => {
     availabilityZones: ["eu-west-1a"],
     domainName: "mesos.example.internal",
   });
-  const masters = new MesosMasters(stack, "Masters", { zooKeeper: new ZooKeeperEnsemble(stack, "ZooKeeper", { network }) });
+  const masters = new MesosMasters(stack, "Masters", {
+    zooKeeper: new ZooKeeperEnsemble(stack, "ZooKeeper", { network }),
+    security: ClusterSecurity.open(),
+  });
   expect(() => new JenkinsMesos(stack, "Jenkins", { masters, ...LEAST, https: INTERNAL })).toThrow(
     "https requires subnets in at least two availability zones",
   );

@@ -23,7 +23,7 @@ describe("addJenkins() without options", () => {
     expect(warnings(stack)).toEqual([]);
   });
 
-  test("lets create-secrets generate the password, with the cluster's key", () => {
+  test("lets the deployment generate the password, with the cluster's key", () => {
     expect(secretsOf(synthesized.json).get(PASSWORD)).toEqual({ kind: "password", kmsKeyArn: KEY });
   });
 
@@ -78,5 +78,5 @@ describe("addJenkins() with options", () => {
 });
 
 test("an open cluster cannot generate a password", () => {
-  expect(() => JenkinsMesos.generatedPassword(withMasters().masters, "jenkins")).toThrow("masters must have `security`");
+  expect(() => JenkinsMesos.generatedPassword(withMasters().masters, "jenkins")).toThrow("masters must be hardened");
 });

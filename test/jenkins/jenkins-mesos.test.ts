@@ -1,5 +1,6 @@
 import type { TerraformStack } from "cdktf";
 import {
+  ClusterSecurity,
   Connections,
   DockerEngine,
   JavaRuntime,
@@ -300,7 +301,7 @@ describe("rejects", () => {
     const { stack, network } = withMasters();
     const nodes = new NodeGroup(stack, "All", { network, size: 1 });
     const zooKeeper = new ZooKeeperEnsemble(stack, "OwnZooKeeper", { nodes });
-    const masters = new MesosMasters(stack, "Own", { nodes, zooKeeper, port: 8080 });
+    const masters = new MesosMasters(stack, "Own", { nodes, zooKeeper, port: 8080, security: ClusterSecurity.open() });
     expect(() => new JenkinsMesos(stack, "Jenkins", { masters, nodes, ...LEAST })).toThrow(
       /two components use the same port of one machine: Mesos master and Jenkins, got 8080; .*for example 8081/,
     );

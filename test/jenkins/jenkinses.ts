@@ -1,5 +1,6 @@
 import {
   ClusterSecurity,
+  DefaultSetting,
   JenkinsMesos,
   JenkinsPackages,
   JenkinsTls,
@@ -25,12 +26,12 @@ export const OWN_TLS = JenkinsTls.fromCertificate({
 
 export const plugin = (name: string, version: string) => ({ name, version, sha256: SHA256 });
 
-/** Required properties. */
+/** An administrator, which an open cluster requires, and a template with its own defaults. */
 export const LEAST = { administrator: ADMINISTRATOR, agentTemplates: [{ label: "mesos" }] };
 
 /** A cluster with the current Jenkins and plugin 2.0, on a dedicated machine with the current operating system. */
-export function withJenkins(props: object = {}) {
-  const cluster = withMasters();
+export function withJenkins(props: object = {}, ofMasters: object = {}) {
+  const cluster = withMasters(ofMasters);
   const { stack, masters } = cluster;
   return { ...cluster, jenkins: new JenkinsMesos(stack, "Jenkins", { masters, ...LEAST, ...props }) };
 }
@@ -46,10 +47,14 @@ export function withClosedJenkins(props: object = {}) {
 export function withOldJenkins(version: string, props: object = {}) {
   const stack = newStack();
   const network = newNetwork(stack);
-  const os = { operatingSystem: OperatingSystem.UBUNTU_16_04, image: MachineImage.ami("ami-1") };
+  const os = {
+    operatingSystem: OperatingSystem.UBUNTU_16_04,
+    image: MachineImage.ami("ami-1"),
+    ignoreDefaults: [DefaultSetting.ACCESS],
+  };
   const packages = MesosPackages.mesosphere({ version: "1.1.0" });
   const zooKeeper = new ZooKeeperEnsemble(stack, "ZooKeeper", { network, ...os });
-  const masters = new MesosMasters(stack, "Masters", { zooKeeper, packages, ...os });
+  const masters = new MesosMasters(stack, "Masters", { zooKeeper, packages, security: ClusterSecurity.open(), ...os });
   const jenkins = new JenkinsMesos(stack, "Jenkins", {
     masters,
     ...os,

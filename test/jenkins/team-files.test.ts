@@ -19,7 +19,11 @@ describe("settings that undo the library's defaults", () => {
     ["jenkins-runs-builds", "jenkins: { numExecutors: '${readFile:/count}' }", "can let builds"],
     ["jenkins-runs-builds", "jenkins: { numExecutors: '${COUNT:-0}' }", undefined],
     ["jenkins-runs-builds", "jenkins: { nodes: [{ permanent: { numExecutors: 2 } }] }", undefined],
-    ["jenkins-plain-secret", "jenkins: { securityRealm: { oic: { clientSecret: hidden } } }", "oic.clientSecret"],
+    [
+      "jenkins-plain-secret",
+      "jenkins: { authorizationStrategy: globalMatrix, securityRealm: { oic: { clientSecret: hidden } } }",
+      "oic.clientSecret",
+    ],
     ["jenkins-plain-secret", "jenkins: { a: { password: '#jbcrypt:x', secret: '${A}', passphrase: '' } }", undefined],
   ])("%s for %j: %s", (id, text, expected) => {
     expect(warned(id, text)).toEqual(only(expected));
@@ -39,23 +43,30 @@ describe("settings that undo the library's defaults", () => {
   test.each([
     ...["true", "True", "yes", "'ON'", "y", "1", "'${OPEN:-true}'", "'${readFile:/open}'"].map((value) => [signup(value)]),
     [signup("true"), strategy("{ loggedInUsersCanDoAnything: { allowAnonymousRead: false } }")],
-    [LDAP],
-    [LDAP, strategy("~")],
   ])("warns that every user is an administrator with %j", (...texts) => {
     expect(warned("jenkins-users-are-administrators", texts)).toEqual(only("is an administrator"));
   });
+
+  test.each([[LDAP], [LDAP, strategy("~")], ["jenkins: { SecurityRealm: oic }"]])(
+    "refuses the realm of %j without a strategy",
+    (...texts) => {
+      expect(() => model(files(...texts))).toThrow(/securityRealm .* requires jenkins\.authorizationStrategy, or everyone/i);
+    },
+  );
 
   test("warns about a realm that trusts headers, even with a strategy", () => {
     const texts = ["jenkins: { securityRealm: { reverseProxy: { forwardedUser: X-User } } }", strategy("{ globalMatrix: {} }")];
     expect(warned("jenkins-users-are-administrators", texts)).toEqual(only("trusts login headers"));
   });
 
-  test.each([[signup("False")], ["jenkins: { securityRealm: HudsonPrivate }"], [LDAP, strategy("{ globalMatrix: {} }")]])(
-    "accepts the permissions of %j",
-    (...texts) => {
-      expect(warned("jenkins-users-are-administrators", texts)).toEqual([]);
-    },
-  );
+  test.each([
+    [signup("False")],
+    ["jenkins: { securityRealm: HudsonPrivate }"],
+    [LDAP, strategy("{ globalMatrix: {} }")],
+    [LDAP, strategy("{ loggedInUsersCanDoAnything: { allowAnonymousRead: false } }")],
+  ])("accepts the permissions of %j", (...texts) => {
+    expect(warned("jenkins-users-are-administrators", texts)).toEqual([]);
+  });
 });
 
 describe("YAML as the plugin reads it", () => {
@@ -68,14 +79,14 @@ describe("YAML as the plugin reads it", () => {
     "jenkins: { authorizationStrategy: { loggedInUsersCanDoAnything: { allowAnonymousRead: } } }",
     "jenkins: { clouds: [{ mesosCloud: {} }] }",
     "unclassified: { location: { URL: 'https://ci' } }",
-  ])("only warns about %j, which released versions accept", (text) => {
-    expect(warned("jenkins-managed-setting", text)).toEqual(only("conflicts with a setting of the library"));
+  ])("refuses the conflict in %j", (text) => {
+    expect(() => model(files(text))).toThrow("conflicts with a setting of the library");
   });
 
   test("accepts allowAnonymousRead from an anchor", () => {
     const text =
       "x-a: &a { allowAnonymousRead: no }\njenkins: { authorizationStrategy: { loggedInUsersCanDoAnything: { <<: *a } } }";
-    expect(warned("jenkins-managed-setting", text)).toEqual([]);
+    expect(() => model(files(text))).not.toThrow();
   });
 
   test.each([

@@ -1,33 +1,45 @@
 import { siteOf } from "../../cli/commands/ui/sites";
 import { secretsOf } from "../../cli/secrets/generated";
-import { JenkinsPackages, JenkinsPlugins, JenkinsTls, NativeJavaLibrary, OperatingSystem } from "../../lib";
-import { Synthesized, warnings } from "../support/cluster";
+import {
+  JenkinsPackages,
+  JenkinsPlugins,
+  JenkinsTls,
+  MachineCertificates,
+  MesosTls,
+  NativeJavaLibrary,
+  OperatingSystem,
+} from "../../lib";
+import { Synthesized } from "../support/cluster";
 import { machineOf, OWN_TLS, plugin, SHA256, withClosedJenkins, withJenkins, withOldJenkins } from "./jenkinses";
 import { fragment, model } from "./models";
 
 const tls = JenkinsTls.fromCluster();
+const PLAIN = { tls: JenkinsTls.none() };
 
-test("warns about plain HTTP only in a hardened cluster", () => {
-  const warned = [withClosedJenkins(), withClosedJenkins({ tls }), withJenkins()].map(({ stack }) =>
-    warnings(stack).some((text) => text.includes("set tls to JenkinsTls.fromCluster()")),
-  );
-  expect(warned).toEqual([true, false, false]);
+test("has TLS whenever the masters have it, unless it opts out", () => {
+  const clusters = [
+    withClosedJenkins(),
+    withJenkins({}, { tls: MesosTls.mutual(MachineCertificates.fromParameters("/tls")) }),
+    withClosedJenkins(PLAIN),
+    withJenkins(),
+  ];
+  expect(clusters.map(({ jenkins }) => new URL(jenkins.url).protocol)).toEqual(["https:", "https:", "http:", "http:"]);
+  expect(clusters.map((cluster) => machineOf(cluster).text.includes("--httpsPort"))).toEqual([true, true, false, false]);
 });
 
 test.each([
-  ["2.426.3", "2.0", "upgrade to Jenkins 2.440.1 or later, and then set tls"],
-  ["2.440.1", "1.0.0", "upgrade to the mesos plugin 2.0, and then set tls"],
-  ["2.190.3", "1.0.0", "upgrade to Jenkins 2.440.1 or later with the mesos plugin 2.0, and then set tls"],
-  ["2.440.1", "2.0", "is closed; set tls"],
-])("for Jenkins %s with the plugin %s, the warning names the upgrade that tls needs", (version, mesos, advice) => {
-  const { stack } = withClosedJenkins({
+  ["2.426.3", "2.0"],
+  ["2.440.1", "1.0.0"],
+])("Jenkins %s with the plugin %s is too old for the masters' TLS, and must opt out", (version, mesos) => {
+  const props = {
     packages: JenkinsPackages.stable({ version }),
     plugins: ["mesos", "configuration-as-code", "credentials", "metrics"].map((name) => plugin(name, mesos)),
     ...(mesos !== "2.0" && {
       nativeJavaLibrary: NativeJavaLibrary.archive({ url: "https://example.com/a.tgz", sha256: SHA256 }),
     }),
-  });
-  expect(warnings(stack)).toContainEqual(expect.stringContaining(advice));
+  };
+  expect(() => withClosedJenkins(props)).toThrow(/tls requires Jenkins 2\.440\.1 or later.*tls: JenkinsTls\.none\(\)/);
+  expect(withClosedJenkins({ ...props, ...PLAIN }).jenkins.url).toMatch(/^http:/);
 });
 
 test("serves only HTTPS with the cluster's certificate, which needs no new secret", () => {
@@ -39,7 +51,9 @@ test("serves only HTTPS with the cluster's certificate, which needs no new secre
   expect(machine.text).toContain('"JENKINS_OPTS=--httpsPort=8080 --httpsKeyStore=/run/jenkins-tls/keystore.p12 ');
   expect(machine.text).toContain("-in /etc/mesos/tls/jenkins/certificate.pem -inkey /etc/mesos/tls/jenkins/key.pem");
   expect(machine.file("/etc/jenkins/jenkins.yaml").content).toContain(`jenkinsURL: ${url}\n`);
-  const [before, after] = [withClosedJenkins(), cluster].map(({ stack }) => [...secretsOf(Synthesized.of(stack).json).keys()]);
+  const [before, after] = [withClosedJenkins(PLAIN), cluster].map(({ stack }) => [
+    ...secretsOf(Synthesized.of(stack).json).keys(),
+  ]);
   expect(after).toContain("/c/tls/jenkins-1.mesos.example.internal/jenkins/certificate");
   expect(after).toEqual(before);
 });
@@ -56,7 +70,7 @@ test("the health check uses HTTPS, and the command ui trusts Jenkins' own certif
 });
 
 test.each([
-  [{ tls }, "requires masters with `security` or `tls`"],
+  [{ tls }, "requires masters that are hardened or have `tls`"],
   [{ tls: OWN_TLS, extraFlags: { httpsPort: "8443" } }, "because `tls` sets up HTTPS"],
   [{ tls: OWN_TLS, environment: { JENKINS_HTTPS_PORT: "8443" } }, "because `tls` sets up HTTPS"],
   [{ tls: OWN_TLS, agentTemplates: [{ label: "a", jnlpArgs: ["-noCertificateCheck"] }] }, "must not turn off the check"],

@@ -29,7 +29,7 @@ describe("routes", () => {
   const portDefinitions = [{}, { name: "api" }];
 
   test("have the same labels for 1.7 and 2.11, and 1.7 gets exactly the private ones", () => {
-    const labels = labelsOf({ routes, portDefinitions }, {});
+    const labels = labelsOf({ routes, portDefinitions }, { binary: { version: "1.7.33" } });
     expect(labelsOf({ routes, portDefinitions })).toEqual(labels);
     expect(segmentsIn1(labels)).toEqual({
       route0: { "frontend.rule": "Host:shop-web.marathon", portIndex: "0" },
@@ -135,9 +135,6 @@ describe("routes", () => {
       ...labels,
       "traefik.http.routers.shop_web_1.middlewares": "zip,login@marathon",
     });
-    expect(warningsOf([{ id: "/a", routes: [{ middlewares: ["login"] }] }], {})).toEqual([
-      expect.stringContaining("ignores the middlewares in routes of the application /a"),
-    ]);
   });
 
   test("cannot take the default name of an application without routes", () => {
@@ -205,9 +202,9 @@ describe("an internet-facing route", () => {
 });
 
 test.each([
-  ["2.11", "traefik.frontend.auth.basic"],
+  ["2.11", "traefik.frontend.rule"],
   ["1.7.33", "traefik.http.routers.a.rule"],
 ])("Traefik %s warns about the label %s", (version, name) => {
-  const labels = { "traefik.enable": "true", "traefik.frontend.auth.basic": "a:b", "traefik.http.routers.a.rule": "Host(`a`)" };
+  const labels = { "traefik.enable": "true", "traefik.frontend.rule": "Host:a", "traefik.http.routers.a.rule": "Host(`a`)" };
   expect(warningsOf([{ id: "/a", labels }], { binary: { version } })).toEqual([expect.stringContaining(`got "${name}";`)]);
 });

@@ -1,6 +1,5 @@
 import { MarathonService, MarathonServiceProps, Secret, TraefikDiscovery, TraefikDiscoveryProps } from "../../lib";
 import { archive, LIBRARY } from "../marathon/marathons";
-import { warningsWithId } from "../support/cluster";
 import { published } from "./published";
 import { fragment, tomlOf, traefik } from "./traefik";
 
@@ -11,19 +10,8 @@ const fileOf = (name: string, ...args: Parameters<typeof traefik>) =>
   String(fragment(traefik(...args)).files?.find(({ path }) => path === `/etc/traefik/${name}`)?.content);
 
 describe("the forwarding headers of clients", () => {
-  test.each<[Partial<TraefikDiscoveryProps>, number]>([
-    [{}, 1],
-    [{ extraFlags: { [HTTP]: "false" } }, 0],
-    [{ extraFlags: { [HTTP]: "true" } }, 0],
-    [{ binary: { version: "2.11" } }, 0],
-  ])("with %j cause %d warnings", (props, count) => {
-    expect(warningsWithId(published([{ id: "/web" }], props).stack, "forged-forwarding-headers")).toEqual(
-      Array(count).fill(expect.stringContaining(`set ${HTTP} in extraFlags to "false"`)),
-    );
-  });
-
   test.each([
-    [{}, false],
+    [{}, true],
     [{ [HTTP]: "", [HTTPS]: "true" }, false],
     [{ [HTTPS.toLowerCase()]: "false", [HTTP]: "False" }, true],
   ])("with the flags %j are dropped: %s, and Traefik 1.7 does not get these flags", (extraFlags, areDropped) => {
@@ -36,42 +24,35 @@ describe("the forwarding headers of clients", () => {
     ["1.7.33", { extraFlags: { "entryPoints.http.forwardedHeaders.trustedIPs": "10.0.0.1" } }, "of all clients or of none"],
     ["1.7.33", { extraFlags: { [HTTP]: "false" }, https: TLS }, `set only ${HTTP} and ${HTTPS}`],
     ["1.7.33", { extraFlags: { [HTTP]: "false" }, template: "[backends]" }, "without a template"],
-    ["1.6.5", { extraFlags: { [HTTP]: "false" } }, "only with Traefik 1.7 or later"],
+    ["1.7.33", { extraFlags: {}, template: "[backends]" }, `extraFlags: { "${HTTP}": "true" }`],
+    ["1.6.5", { extraFlags: { [HTTP]: "false" } }, "binary.version must be 1.7 or later"],
+    ["1.6.5", { extraFlags: {}, https: TLS }, `extraFlags: { "${HTTP}": "true", "${HTTPS}": "true" }`],
   ])("cannot be restricted in %s with %j", (version, props, message) => {
     expect(() => traefik(version, props)).toThrow(message);
   });
 });
 
-describe("plain HTTP to Marathon", () => {
-  const httpCredentials = { user: "admin", password: Secret.fromParameter("/password") };
+describe("marathonTls", () => {
   const marathonTls = { insecureSkipVerify: true };
 
-  function warned(props: Partial<MarathonServiceProps>, ofTraefik: Partial<TraefikDiscoveryProps> = {}): string[] {
+  function traefikFor(props: Partial<MarathonServiceProps>): TraefikDiscovery {
     const { stack, marathon: first } = published([], null);
     const common = { masters: first.masters, packages: archive(), nativeJavaLibrary: LIBRARY, frameworkName: "second", size: 1 };
-    new TraefikDiscovery(stack, "Traefik", {
-      marathon: new MarathonService(stack, "Second", { ...common, ...props }),
-      ...ofTraefik,
-    });
-    return warningsWithId(stack, "marathon-over-http");
+    const marathon = new MarathonService(stack, "Second", { ...common, ...props });
+    return new TraefikDiscovery(stack, "Traefik", { marathon, marathonTls });
   }
 
-  test("is a warning if Marathon has a password and tls, until its HTTP port is closed", () => {
-    expect(warned({ httpCredentials, tls: TLS })).toEqual([expect.stringMatching(/Second.*set options\.disableHttp/)]);
-    expect(warned({ httpCredentials, tls: TLS, options: { disableHttp: true } }, { marathonTls })).toEqual([]);
-    expect(warned({ tls: TLS })).toEqual([]);
-  });
-
-  test("is a warning if Traefik has marathonTls", () => {
-    expect(warned({}, { marathonTls })).toEqual([expect.stringMatching(/marathonTls has no effect.*options\.disableHttp/)]);
+  test("requires a Marathon that serves only HTTPS", () => {
+    expect(() => traefikFor({})).toThrow(/marathonTls requires HTTPS.*set tls of Marathon/);
+    expect(() => traefikFor({ tls: TLS, options: { disableHttp: false } })).toThrow("without options.disableHttp: false");
+    expect(traefikFor({ tls: TLS })._model.endpoints).toEqual([expect.stringMatching(/^https:/)]);
   });
 
   test("names the attribute https for an imported Marathon", () => {
     const { stack, marathon: own } = published([], null);
     const attributes = { masters: own.masters, hosts: ["m-1.example.com"], securityGroupId: "sg-1", network: own.network };
     const marathon = MarathonService.fromMarathonServiceAttributes(stack, "Imported", attributes);
-    new TraefikDiscovery(stack, "Traefik", { marathon, marathonTls });
-    expect(warningsWithId(stack, "marathon-over-http")).toEqual([expect.stringContaining("https: true")]);
+    expect(() => new TraefikDiscovery(stack, "Traefik", { marathon, marathonTls })).toThrow("https: true");
   });
 });
 

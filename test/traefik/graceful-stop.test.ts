@@ -6,7 +6,7 @@ import { published } from "./published";
 const lifeCycle = { requestAcceptGraceTimeout: "120s", graceTimeOut: "10s" };
 
 function balanced(props: Partial<TraefikDiscoveryProps>) {
-  const { stack, traefik } = published([], { loadBalancer: true, binary: { version: "2.11" }, ...props });
+  const { stack, traefik } = published([], { loadBalancer: true, ...props });
   const machine = SynthesizedCluster.fromStack(stack).machine("traefik-1");
   return {
     stack,
@@ -33,5 +33,8 @@ test("systemd also waits for the user's longer time", () => {
 });
 
 test("Traefik 1.7 waits for the load balancer too", () => {
-  expect(balanced({ binary: undefined })).toMatchObject({ settings: { lifeCycle }, manifest: [{ stopSeconds: 140 }] });
+  expect(balanced({ binary: { version: "1.7.33" } })).toMatchObject({
+    settings: { lifeCycle },
+    manifest: [{ stopSeconds: 140 }],
+  });
 });

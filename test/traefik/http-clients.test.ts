@@ -1,6 +1,9 @@
 import { App, TerraformStack } from "cdktf";
 import {
+  ClusterNetwork,
+  ClusterSecurity,
   Connections,
+  IClusterNetwork,
   MachineAccess,
   MarathonApplication,
   MarathonApplicationProps,
@@ -28,14 +31,32 @@ type TraefikProps = Partial<TraefikDiscoveryProps>;
 
 const IN_FRONT = { cmd: "serve", constraints: [MarathonConstraint.like("pool", "Front")] };
 
-function cluster() {
+/** Traefik admits no network by default here, so synthesis warns if it has no client. */
+const importedNetwork = (stack: TerraformStack) =>
+  ClusterNetwork.fromAttributes(stack, "Network", {
+    vpcId: "vpc-1",
+    cidrBlock: "10.20.0.0/16",
+    domainName: "mesos.example.internal",
+    subnets: ["a", "b"].map((zone, index) => ({
+      subnetId: `subnet-${index}`,
+      availabilityZone: `eu-west-1${zone}`,
+      cidrBlock: `10.20.${index}.0/24`,
+    })),
+    publicSubnetIds: ["subnet-8", "subnet-9"],
+  });
+
+function cluster(network: (stack: TerraformStack) => IClusterNetwork = newNetwork) {
   const stack = newStack();
   const nodes = new NodeGroup(stack, "Master", {
-    network: newNetwork(stack),
+    network: network(stack),
     size: 1,
     access: MachineAccess.ssh({ strictHostKeyChecking: false }),
   });
-  const masters = new MesosMasters(stack, "Masters", { nodes, zooKeeper: new ZooKeeperEnsemble(stack, "ZooKeeper", { nodes }) });
+  const masters = new MesosMasters(stack, "Masters", {
+    nodes,
+    zooKeeper: new ZooKeeperEnsemble(stack, "ZooKeeper", { nodes }),
+    security: ClusterSecurity.open(),
+  });
   const marathon = new MarathonService(stack, "Marathon", {
     masters,
     options: { mesosRole: "services" },
@@ -43,7 +64,8 @@ function cluster() {
   });
 
   const pool = (id: string, scope = stack) => new MesosAgentPool(scope, id, { masters, attributes: { pool: id } });
-  const traefik = (props: TraefikProps = {}) => new TraefikDiscovery(stack, "Traefik", { marathon, size: 1, ...props });
+  const traefik = (props: TraefikProps = {}) =>
+    new TraefikDiscovery(stack, "Traefik", { marathon, size: 1, clientCidrs: [], ...props });
   const api = (props: ApplicationProps = {}) =>
     new MarathonApplication(stack, "Api", { marathon, id: "/back/api", cmd: "serve", ...props });
   const web = (scope = stack) => {
@@ -53,8 +75,8 @@ function cluster() {
   return { stack, masters, marathon, pool, traefik, api, web };
 }
 
-function calling(traefikProps: TraefikProps = {}, apiProps: ApplicationProps = {}) {
-  const { stack, pool, traefik, api, web } = cluster();
+function calling(traefikProps: TraefikProps = {}, apiProps: ApplicationProps = {}, network?: typeof importedNetwork) {
+  const { stack, pool, traefik, api, web } = cluster(network);
   api(apiProps);
   web();
   return { stack, front: pool("Front"), traefik: traefik(traefikProps) };
@@ -73,8 +95,9 @@ describe("dependencies", () => {
   test.each(["pools traefik api web", "pools traefik web api", "web api traefik pools", "api web pools traefik"])(
     "open Traefik only to the caller's pool, in the order %s",
     (order) => {
-      const { stack, pool, traefik, api, web } = cluster();
-      const steps: Record<string, () => unknown> = { pools: () => [pool("Front"), pool("Back")], traefik, api, web };
+      const { stack, pool, traefik, api, web } = cluster(importedNetwork);
+      const pools = () => [pool("Front"), pool("Back")];
+      const steps: Record<string, () => unknown> = { pools, traefik: () => traefik({ clientCidrs: undefined }), api, web };
       order.split(" ").forEach((name) => steps[name]());
 
       expect(opened(stack)).toEqual(["Front -> Traefik 80/tcp"]);
@@ -119,7 +142,7 @@ describe("dependencies", () => {
       { container: { volumes: [{ containerPath: "data", persistent: { size: Size.gibibytes(1) } }] } },
     ],
   ])("open nothing for an application with %s", (_, props) => {
-    const { stack } = calling({ publicHttps: PUBLIC_HTTPS, tcpPorts: [5432] }, props);
+    const { stack } = calling({ publicHttps: PUBLIC_HTTPS, tcpPorts: [5432], clientCidrs: undefined }, props, importedNetwork);
 
     expect(opened(stack)).toEqual([]);
     expect(warningsWithId(stack, "traefik-without-clients")).toEqual([]);
@@ -174,9 +197,9 @@ test.each<[string, number, TraefikProps, number?]>([
   ["a rule for a network", 0, {}, 80],
   ["empty clientCidrs", 0, { clientCidrs: [] }],
   ["your security group", 0, { securityGroupId: "sg-0123456789abcdef0" }],
-])("a Traefik with private routes and %s has %i warnings", (...[, count, props, port]) => {
-  const { stack, pool, traefik, api } = cluster();
-  const { connections } = traefik(props);
+])("in an imported VPC, a Traefik with private routes and %s has %i warnings", (...[, count, props, port]) => {
+  const { stack, pool, traefik, api } = cluster(importedNetwork);
+  const { connections } = traefik({ clientCidrs: undefined, ...props });
   pool("Front");
   api();
   if (port !== undefined) {

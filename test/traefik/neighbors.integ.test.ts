@@ -21,9 +21,8 @@ describeUnless(missingForTraefik(), "the real Traefik", () => {
     beforeAll(async () => {
       realTraefik();
       http = await freePorts(2);
-      const extraFlags = { "entryPoints.http.forwardedHeaders.insecure": "false" };
       const endpoints = [`http://127.0.0.1:${await cluster.marathon()}`];
-      const role = fragment(traefik(version, { httpPort: http, apiPort: http + 1, extraFlags }, { endpoints }));
+      const role = fragment(traefik(version, { httpPort: http, apiPort: http + 1 }, { endpoints }));
       await cluster.installRole(role);
       cluster.start(role.units?.[0].content ?? "");
     });

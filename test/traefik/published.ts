@@ -1,6 +1,7 @@
 import { TerraformStack } from "cdktf";
 import {
   ClusterNetworkProps,
+  ClusterSecurity,
   DockerEngine,
   MachineAccess,
   MarathonApplication,
@@ -35,7 +36,11 @@ export function published(
     hostnamePrefix: "master",
     access: MachineAccess.ssh({ strictHostKeyChecking: false }),
   });
-  const masters = new MesosMasters(stack, "Masters", { nodes, zooKeeper: new ZooKeeperEnsemble(stack, "ZooKeeper", { nodes }) });
+  const masters = new MesosMasters(stack, "Masters", {
+    nodes,
+    zooKeeper: new ZooKeeperEnsemble(stack, "ZooKeeper", { nodes }),
+    security: ClusterSecurity.open(),
+  });
   new MesosAgentPool(stack, "Agents", { masters, docker: DockerEngine.distribution() });
   const marathon = new MarathonService(stack, "Marathon", { masters, packages: archive(), nativeJavaLibrary: LIBRARY });
   applications.forEach((each, index) => new MarathonApplication(stack, `App${index}`, { marathon, cmd: "serve", ...each }));

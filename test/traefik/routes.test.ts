@@ -2,6 +2,7 @@ import { CniNetwork, MarathonNetwork, TraefikDiscovery, TraefikDiscoveryProps } 
 import { application, Options, WEB } from "../marathon/applications/applications";
 import { deployed } from "../marathon/files/loading";
 import { warnings } from "../support/cluster";
+import { trustingClients } from "./traefik";
 
 function served(options: Partial<Options>, traefik: Partial<TraefikDiscoveryProps> = {}) {
   const { stack, marathon, pool } = application({ ...WEB, ...options });
@@ -18,7 +19,12 @@ function served(options: Partial<Options>, traefik: Partial<TraefikDiscoveryProp
 test.each<[Partial<Options>, Partial<TraefikDiscoveryProps>, string[]]>([
   [{}, {}, ["http://web-server.marathon"]],
   [{}, { groupsAsSubDomains: true, httpPort: 8000 }, ["http://server.web.marathon:8000"]],
-  [{ labels: { "traefik.frontend.rule": "Host:a.example,b.example" } }, {}, ["http://a.example", "http://b.example"]],
+  [
+    { labels: { "traefik.frontend.rule": "Host:a.example,b.example" } },
+    { binary: { version: "1.7.33" } },
+    ["http://a.example", "http://b.example"],
+  ],
+  [{ labels: { "traefik.http.routers.a.rule": "Host(`a.example`)" } }, {}, ["http://a.example"]],
   [{}, { exposedByDefault: false }, []],
   [{ portDefinitions: [] }, {}, []],
 ])("a deployment of %j behind %j prints %j", (options, traefik, urls) => {
@@ -35,7 +41,7 @@ test("warns about an application on a CNI bridge, unless Traefik uses a port of 
 });
 
 test("warns about a version that is too old for Marathon", () => {
-  expect(served({}, { binary: { version: "1.6.6", sha256: "5".repeat(64) } }).warnings).toContain(
+  expect(served({}, { binary: { version: "1.6.6", sha256: "5".repeat(64) }, extraFlags: trustingClients() }).warnings).toContain(
     "Traefik 1.6.6 does not understand",
   );
 });

@@ -25,7 +25,7 @@ function cluster(props: object = {}, mastersProps: object = {}) {
   const stack = newStack();
   const network = newNetwork(stack);
   const zooKeeper = new ZooKeeperEnsemble(stack, "ZooKeeper", { network, size: 1 });
-  const masters = new MesosMasters(stack, "Masters", { zooKeeper, size: 1, ...mastersProps });
+  const masters = new MesosMasters(stack, "Masters", { zooKeeper, size: 1, security: ClusterSecurity.open(), ...mastersProps });
   const software = { packages: archive(), nativeJavaLibrary: LIBRARY };
   const marathon = new MarathonService(stack, "Marathon", { masters, size: 1, access, ...software, ...props });
   const secretEnv = { PASSWORD: Secret.fromParameter("/apps/password") };
@@ -76,14 +76,14 @@ test("allowedSecrets installs the proxy before any application exists, and only 
   expect(view(stack).edges).toEqual([expect.stringContaining("8500")]);
 });
 
-test("Traefik loses Marathon's password", () => {
+test("Traefik does not get Marathon's password", () => {
   const login = { user: "admin", password: Secret.fromParameter("/marathon/admin") };
   const { stack, traefik, application } = cluster({ httpCredentials: login });
   traefik({ size: 1, basicAuth: login });
-  const policy = () => Synthesized.of(stack).resource("aws_iam_role_policy", "Traefik/Nodes/secrets").policy;
-  expect(policy()).toContain("marathon/admin");
   application();
-  expect(policy()).not.toContain("marathon/admin");
+  expect(JSON.stringify(Synthesized.of(stack).resources("aws_iam_role_policy")["Traefik/Nodes/secrets"] ?? {})).not.toContain(
+    "marathon/admin",
+  );
   expect(view(stack).traefik.text).not.toContain("/marathon/admin");
 });
 

@@ -17,7 +17,7 @@ describe.each(PYTHONS)("the filter for Traefik 1.7, with %s", (python) => {
 
   beforeAll(async () => {
     port = await freePorts(1);
-    const props = { groupsAsSubDomains: true, extraFlags: { "entryPoints.http.forwardedHeaders.insecure": "false" } };
+    const props = { groupsAsSubDomains: true };
     const endpoints = [`http://127.0.0.1:${await cluster.marathon()}`];
     await cluster.installRole(fragment(traefik("1.7.33", props, { endpoints })), python);
   });
@@ -65,7 +65,8 @@ describe.each(PYTHONS)("the filter for Traefik 1.7, with %s", (python) => {
 
   test.each([
     [String.raw`Path:/{id:\d+}`, String.raw`Path:/{id:\d+}`],
-    [String.raw`Path:/{id:\\d+}`, String.raw`Path:/{id:\d+}`],
+    [String.raw`Path:/{id:\\d+}`, String.raw`Path:/{id:\\d+}`],
+    [String.raw`Path:/{name:\bapi\b}`, String.raw`Path:/{name:\bapi\b}`],
     ['Headers:A,"é"\\', 'Headers:A,"é"\\'],
     [String.raw`Host:\ud800`, String.raw`Host:\ud800`],
     ["Host:a;\n  Path:/\0", "Host:a; Path:/\0"],

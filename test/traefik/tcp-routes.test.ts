@@ -1,5 +1,6 @@
 import { App, DefaultTokenResolver, StringConcat, TerraformStack, Tokenization } from "cdktf";
 import {
+  ClusterSecurity,
   MachineAccess,
   MarathonApplication,
   MarathonApplicationProps,
@@ -31,7 +32,11 @@ function cluster() {
     size: 1,
     access: MachineAccess.ssh({ strictHostKeyChecking: false }),
   });
-  const masters = new MesosMasters(stack, "Masters", { nodes, zooKeeper: new ZooKeeperEnsemble(stack, "ZooKeeper", { nodes }) });
+  const masters = new MesosMasters(stack, "Masters", {
+    nodes,
+    zooKeeper: new ZooKeeperEnsemble(stack, "ZooKeeper", { nodes }),
+    security: ClusterSecurity.open(),
+  });
   const marathon = new MarathonService(stack, "Marathon", {
     ...{ masters, packages: archive(), nativeJavaLibrary: LIBRARY, options: { mesosRole: "marathon" } },
     authentication: { principal: "marathon", secret: Secret.fromParameter("/marathon") },

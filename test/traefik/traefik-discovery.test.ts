@@ -58,7 +58,7 @@ describe("Traefik", () => {
     const synthesized = SynthesizedCluster.fromStack(stack);
     expect(traefik.nodes.fqdns).toEqual(["traefik-1.mesos.example.internal", "traefik-2.mesos.example.internal"]);
     const machine = synthesized.machine("traefik-2");
-    expect(machine.file("/etc/traefik/traefik.toml").content).toContain('domain = "marathon"\n');
+    expect(machine.file("/etc/traefik/traefik.toml").content).toMatch(/defaultRule = .*\.marathon`/);
     expect(machine.file("/etc/traefik/task-filter.json").content).toContain(
       '["http://m-1.example:8081","http://m-2.example:8081"]',
     );
@@ -86,8 +86,8 @@ describe("Traefik", () => {
     ]);
   });
 
-  test("allows no inbound traffic by default", () => {
-    expect(edgesOf(cluster().stack).filter((edge) => edge.includes("-> Traefik"))).toEqual([]);
+  test("allows no inbound traffic with empty clientCidrs", () => {
+    expect(edgesOf(cluster({ clientCidrs: [] }).stack).filter((edge) => edge.includes("-> Traefik"))).toEqual([]);
   });
 
   test("can run behind a load balancer with health checks", () => {
@@ -170,6 +170,7 @@ describe("Traefik", () => {
 
   test("adds its rules to the given security group", () => {
     expect(edgesOf(cluster({ securityGroupId: "sg-own" }).stack)).toEqual([
+      "10.20.0.0/16 -> sg-own 80/tcp: clients of the applications",
       "sg-own -> sg-marathon 8081/tcp: Traefik to Marathon",
     ]);
   });

@@ -9,8 +9,21 @@ const basicAuth = { user: "traefik", password: secret };
 const domain = (name: string, domainName = "mesos.example.internal") => traefik("1.7.34", { domain: name }, { domainName });
 
 describe("the binary", () => {
-  test("is the latest version with a known checksum, for the architecture of the machines", () => {
-    const { version, download } = traefik("1.7.33", { binary: undefined }, { architecture: "arm64" });
+  test("is the archive of 2.11 by default", () => {
+    expect(traefik("", { binary: undefined })).toMatchObject({ version: "2.11.64", download: { kind: "release" } });
+  });
+
+  test.each([{ url: "http://mirror.example/traefik", sha256: SHA256 }, { sha256: SHA256 }])(
+    "requires a version with %j, which could be either kind of download",
+    (binary) => {
+      expect(() => traefik("", { binary })).toThrow(
+        /binary\.version must be a complete version.*"1\.7\.33" for a binary of Traefik 1/,
+      );
+    },
+  );
+
+  test("of 1.7 has a known checksum, for the architecture of the machines", () => {
+    const { version, download } = traefik("1.7.33", { binary: { version: "1.7.33" } }, { architecture: "arm64" });
     expect(version).toBe("1.7.33");
     expect(download).toEqual({
       url: "https://github.com/traefik/traefik/releases/download/v1.7.33/traefik_linux-arm64",
@@ -46,7 +59,7 @@ describe("the binary", () => {
     expect(() => traefik("", { binary: { version: "1.7.28" } }, { architecture: "arm64" })).toThrow(
       /on arm64.*use 1\.7\.33, 1\.7\.29 without a url$/,
     );
-    expect(() => traefik("", { binary: { sha256: "abc" } })).toThrow(/\[Stack\/Traefik\].*"abc"/);
+    expect(() => traefik("", { binary: { version: "1.7.33", sha256: "abc" } })).toThrow(/\[Stack\/Traefik\].*"abc"/);
   });
 });
 

@@ -13,14 +13,22 @@ const AROUND: TraefikContext = {
   endpoints: ["http://m-1.mesos.example.internal:8080", "http://m-2.mesos.example.internal:8080"],
 };
 
-/** The model of a version, with any checksum. */
+/** The flags without which Traefik refuses a template, or a version before 1.7. */
+export function trustingClients({ https }: Partial<TraefikDiscoveryProps> = {}): Record<string, string> {
+  const entryPoints = https === undefined ? ["http"] : ["http", "https"];
+  return Object.fromEntries(entryPoints.map((name) => [`entryPoints.${name}.forwardedHeaders.insecure`, "true"]));
+}
+
+/** The model of a version, with any checksum. Without `extraFlags`, it has `trustingClients()` if it needs them. */
 export function traefik(
   version: string,
   settings: Partial<TraefikDiscoveryProps> = {},
   around: Partial<TraefikContext> = {},
 ): TraefikModel {
   const binary = { version, sha256: SHA256 };
-  return resolveTraefik("Stack/Traefik", { ...AROUND, ...around }, { domain: "marathon", binary, ...settings });
+  const needsTrust = /^1\.[0-6]\./.test(version) || (version.startsWith("1.") && settings.template !== undefined);
+  const extraFlags = needsTrust ? trustingClients(settings) : undefined;
+  return resolveTraefik("Stack/Traefik", { ...AROUND, ...around }, { domain: "marathon", binary, extraFlags, ...settings });
 }
 
 export function fragment(model: TraefikModel, os = OperatingSystem.UBUNTU_24_04): MachineFragment {

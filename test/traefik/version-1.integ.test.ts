@@ -3,7 +3,7 @@ import fc from "fast-check";
 import { TraefikDiscoveryProps } from "../../lib";
 import { eventually } from "../support/eventually";
 import { answer, freePorts, get, LoopbackCluster, RunningApplication } from "./running-traefik";
-import { fragment, traefik } from "./traefik";
+import { fragment, traefik, trustingClients } from "./traefik";
 
 jest.setTimeout(300_000);
 
@@ -69,7 +69,7 @@ describe("the real Traefik 1.7", () => {
     return JSON.parse((await read()).replaceAll(id, "mark"));
   }
 
-  test("routes by a label with backslashes or quotes, whether or not the user has escaped it for TOML", async () => {
+  test("reads the backslashes and quotes of a label literally, even if they would be valid in TOML", async () => {
     await start();
     const app = async (id: string, rule: string, policy: string) => {
       const labels = { "traefik.frontend.rule": rule, "traefik.frontend.headers.customResponseHeaders": policy };
@@ -77,10 +77,10 @@ describe("the real Traefik 1.7", () => {
     };
     await show([
       await app("/plain", String.raw`Host:plain;Path:/item/{id:\d+}`, 'X.Team: "shop"\n||X-B:b'),
-      await app("/escaped", String.raw`Host:escaped;Path:/item/{id:\\d+}`, String.raw`X.Team: \"shop\"||X-B:b`),
+      await app("/valid", String.raw`Host:valid;Path:/item/{id:\b12\b}`, String.raw`X.Team: \"a\\b\"||X-B:b`),
     ]);
-    for (const host of ["plain", "escaped"]) {
-      expect(await get(http, host, "/item/12")).toMatchObject({ body: `/${host}`, headers: { "x.team": '"shop"', "x-b": "b" } });
+    for (const [host, team] of Object.entries({ plain: '"shop"', valid: String.raw`\"a\\b\"` })) {
+      expect(await get(http, host, "/item/12")).toMatchObject({ body: `/${host}`, headers: { "x.team": team, "x-b": "b" } });
       expect(await answer(http, host, "/item/d")).toBe(404);
     }
   });
@@ -127,7 +127,7 @@ describe("the real Traefik 1.7", () => {
         app("/named-network", {}, { networks: [{ mode: "container" }], tasks: [ownAddress] }),
       ];
       const configuration = async (isFiltered: boolean) => {
-        await start(props, isFiltered);
+        await start({ ...props, extraFlags: trustingClients() }, isFiltered);
         // The names of servers and rules appear nowhere else.
         return JSON.parse(JSON.stringify(await show(applications)), (key, value) =>
           ["servers", "routes"].includes(key)
@@ -144,15 +144,18 @@ describe("the real Traefik 1.7", () => {
     },
   );
 
-  test("passes on the forwarding headers of clients by default, for the user's own proxy", async () => {
-    await start();
+  test.each([
+    [{}, "127.0.0.1"],
+    [trustingClients(), "203.0.113.7"],
+  ])("with the flags %j, gives the task of a client that forges its address %s", async (extraFlags, address) => {
+    await start({ extraFlags });
     await show([{ id: "/web", ports: [await cluster.task("web")] }]);
     const { headers } = await get(http, "web.marathon", "/", { headers: { "x-real-ip": "203.0.113.7" } });
-    expect(headers["x-request"]).toContain('"x-real-ip":"203.0.113.7"');
+    expect(headers["x-request"]).toContain(`"x-real-ip":"${address}"`);
   });
 
   test("keeps the prefix that a rule has stripped, and an application's own headers, when it replaces those of clients", async () => {
-    await start({ extraFlags: { "entryPoints.http.forwardedHeaders.insecure": "false" } });
+    await start();
     const labels = {
       "traefik.frontend.rule": "PathPrefixStrip:/shop",
       "traefik.frontend.headers.customRequestHeaders": "x-forwarded-proto:https",

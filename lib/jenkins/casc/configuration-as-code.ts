@@ -30,7 +30,7 @@ export interface ConfigurationAsCode {
   readonly values: Lookup;
 }
 
-/** Reads and merges the files in `configurationAsCode`, if there are any. `configurationFindings()` has the other checks. */
+/** Reads and merges the files in `configurationAsCode`, if there are any. `configurationWarnings()` has the other checks. */
 export function readConfigurationAsCode(
   path: string,
   props: Partial<JenkinsMesosProps>,

@@ -1,9 +1,8 @@
-import type { Findings } from "../../core/check-later";
+import { WarningDetails } from "../../core/warning-ids";
 import type { MachineConfig } from "../../machine/merge";
 import type { JenkinsModel } from "../jenkins-model";
 import { isAtLeast } from "../plugins/jenkins-plugins";
 import { aboutFiles, YAML_PLUGIN } from "./configuration-as-code";
-import { managedSettings } from "./managed-settings";
 import { missingValues } from "./missing-values";
 import { controllerBuilds, deletions, openSignup, plainPasswords, trustedHeaders } from "./risky-settings";
 import { blockedServers } from "./servers";
@@ -15,14 +14,14 @@ import { ignoredValues, mixedSpellings, tooManyAliases, unloadableYaml } from ".
 /** Earlier versions of the plugin replace a missing value with empty text. */
 const STRICT_SINCE = "2062";
 
-/** Checks `configurationAsCode` with the values on the machine. Call it at the end of the synthesis, because other constructs add files and rules. */
-export function configurationFindings(
+/** Returns the warnings about `configurationAsCode`. Call it at the end of the synthesis, because other constructs add files and rules. */
+export function configurationWarnings(
   model: JenkinsModel,
   machine: MachineConfig,
   isBlocked: (port: number) => boolean,
-): Findings {
+): WarningDetails[] {
   if (model.configurationAsCode === undefined) {
-    return {};
+    return [];
   }
 
   const { merged, files, values } = model.configurationAsCode;
@@ -34,7 +33,7 @@ export function configurationFindings(
   const installed = model.plugins.map(({ name }) => name);
   const asksForStrict = /^true$/i.test(pluginOption(values, "casc.strict.secret.resolution") ?? "true");
 
-  const warnings = [
+  return [
     ...deletions(root),
     ...trustedHeaders(root),
     ...openSignup(root),
@@ -49,6 +48,5 @@ export function configurationFindings(
     ...outdatedKeys(root, model.version),
     ...ignoredValues(root),
     ...blockedServers(root, isBlocked, machine.outbound?.proxy !== undefined),
-  ];
-  return { errors: managedSettings(root).map(aboutFiles), warnings: warnings.map(aboutFiles) };
+  ].map(aboutFiles);
 }
