@@ -6,7 +6,6 @@ import {
 } from "../marathon";
 import { classify } from "../marathon/applications/application-kind";
 import { expandShortForms, servingPortIndex } from "../marathon/applications/short-forms";
-import { checkPullHasImage } from "./cluster-checks";
 import { listeningVariables } from "./listening-variables";
 import { TASK_RESOURCES } from "./task-defaults";
 
@@ -18,16 +17,6 @@ export interface ClusterApplicationOptions extends MarathonApplicationShortForms
    * @default - the construct ID in lowercase, such as `/web-shop` for `WebShop`. The team `shop` gets `/shop/web` for `Web`
    */
   readonly id?: string;
-
-  /**
-   * Whether each new instance pulls `image`, even if its agent has it. This is short for `container.docker.forcePullImage`.
-   *
-   * The default spares an application with a volume, because a restart could upgrade its database. It also ignores a tag
-   * that is known only after apply.
-   *
-   * @default - in both forms, true with the tag `latest` or without a tag, unless the application has a volume
-   */
-  readonly forcePullImage?: boolean;
 
   /**
    * Whether an image with a mapped port gets that port as `PORT`, and `0.0.0.0` as `HOST`, unless you set these variables. With
@@ -61,24 +50,16 @@ export interface ClusterApplicationOptions extends MarathonApplicationShortForms
   readonly taskRoleName?: string;
 }
 
-/** Expands the short forms, and adds the name, the sizes, and the variables that tell an image where to listen. */
+/** Adds the name, the sizes, and the variables that tell an image where to listen. */
 export function applicationProps(
   path: string,
   name: string,
-  options: ClusterApplicationOptions,
+  { overrideHostAndPort = true, ...options }: ClusterApplicationOptions,
 ): Omit<MarathonApplicationProps, "marathon"> {
-  const { forcePullImage, overrideHostAndPort = true, ...settings } = expandShortForms(path, options);
-  checkPullHasImage(path, options);
-
-  const { container, env } = settings;
+  const settings = expandShortForms(path, options);
   const listens = overrideHostAndPort && !classify(settings).isDatabase;
   const variables = listens ? listeningVariables(settings, servingPortIndex(settings)) : {};
 
-  return {
-    id: `/${name}`,
-    ...TASK_RESOURCES,
-    ...settings,
-    ...(options.image !== undefined && { container: { ...container, docker: { image: options.image, forcePullImage } } }),
-    env: Object.keys(variables).length === 0 ? env : { ...variables, ...env },
-  };
+  const env = Object.keys(variables).length === 0 ? options.env : { ...variables, ...options.env };
+  return { id: `/${name}`, ...TASK_RESOURCES, ...options, env };
 }

@@ -34,13 +34,3 @@ function claimName(cluster: Construct, { name, network }: MesosClusterProps): vo
     });
   }
 }
-
-export function checkPullHasImage(path: string, options: { readonly image?: string; readonly forcePullImage?: boolean }): void {
-  if (options.forcePullImage !== undefined && options.image === undefined) {
-    throw new ConfigurationError(path, {
-      what: "forcePullImage requires image",
-      got: options.forcePullImage,
-      fix: "remove it, or move it beside the image in `docker`",
-    });
-  }
-}

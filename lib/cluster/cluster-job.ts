@@ -6,8 +6,7 @@ import {
   MetronomeNetwork,
 } from "../metronome";
 import { checkAtMostOne } from "../settings/at-most-one";
-import { checkImageTag, isLatest } from "../settings/image-tags";
-import { checkPullHasImage } from "./cluster-checks";
+import { checkImageTag, checkPullHasImage, isLatest } from "../settings/image-tags";
 import { TASK_RESOURCES } from "./task-defaults";
 
 /** Options of `MesosCluster.addJob()`: those of `MetronomeJob`, and a short form for an image. */

@@ -2,9 +2,8 @@ import { Construct } from "constructs";
 import { ConfigurationError } from "../core/errors";
 import { markAsLibraryConstruct } from "../core/lasting-path";
 import { MarathonApplication } from "../marathon";
-import { warnAboutMissingPort } from "../marathon/applications/short-forms";
 import { MetronomeJob } from "../metronome";
-import { markAddedApplication } from "../migrations/application-defaults";
+import { completedSettingsOf, markAddedApplication } from "../migrations/application-defaults";
 import { guardApplication, guardJob } from "./changed-defaults";
 import { applicationProps, ClusterApplicationOptions } from "./cluster-application";
 import { IMesosCluster } from "./cluster-interface";
@@ -55,10 +54,9 @@ export function createApplication(
   const props = applicationProps(path, nameIn(scope, id), options);
   const application = new MarathonApplication(scope, id, { ...props, marathon: cluster.marathon });
   markAddedApplication(application, options);
-  warnAboutMissingPort(application, options);
   // Version 0.5.0 added `inStack()`.
   if (scope === cluster) {
-    guardApplication(application, options, application._settings);
+    guardApplication(application, options, completedSettingsOf(application));
   }
   return application;
 }

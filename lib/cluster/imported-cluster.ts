@@ -2,7 +2,6 @@ import { Construct } from "constructs";
 import { TEAM_NAME } from "../contracts/teams/published";
 import { markAsLibraryConstruct } from "../core/lasting-path";
 import { MarathonApplication } from "../marathon";
-import { warnAboutMissingPort } from "../marathon/applications/short-forms";
 import { MetronomeJob } from "../metronome";
 import { markAddedApplication } from "../migrations/application-defaults";
 import { checkValue } from "../settings/check-value";
@@ -34,7 +33,6 @@ export class ImportedCluster extends Construct implements IMesosCluster {
     const props = applicationProps(`${this.node.path}/${constructId}`, `${this.teamName}/${nameIn(this, constructId)}`, options);
     const application = this.releases.addApplication(this, constructId, props, taskRoleName);
     markAddedApplication(application, options);
-    warnAboutMissingPort(application, options);
     return application;
   }
 

@@ -253,7 +253,7 @@ export class MesosCluster extends Construct implements IMesosCluster {
     const { metronome = {} } = this.props;
     return new MetronomeService(this, "Metronome", {
       // Without options, Metronome would leave with the last job, before it could remove that job.
-      deletionProtection: this.props.metronome === undefined,
+      deletionProtection: this.props.metronome === undefined ? true : undefined,
       hostnamePrefix: metronome.size === undefined ? undefined : this.hostnamePrefix("metronome"),
       ...metronome,
       masters: this.masters,

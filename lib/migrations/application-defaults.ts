@@ -36,7 +36,16 @@ interface Application {
 const STATE = sharedSymbol("ApplicationDefaults");
 
 const marksOf = (construct: IConstruct) =>
-  attach(construct.node.root, STATE, () => ({ added: new Map<IConstruct, Settings>(), unset: new Set<IConstruct>() }));
+  attach(construct.node.root, STATE, () => ({
+    added: new Map<IConstruct, Settings>(),
+    completed: new Map<IConstruct, Settings>(),
+    unset: new Set<IConstruct>(),
+  }));
+
+/** The settings of an application with today's defaults, for the guards of earlier versions. */
+export function completedSettingsOf<Completed extends object>(application: IConstruct): Completed {
+  return marksOf(application).completed.get(application) as Completed;
+}
 
 /** @param options what the program passed to `addApplication()` */
 export function markAddedApplication(application: IConstruct, options: Settings): void {
@@ -65,7 +74,8 @@ export function guardApplicationDefaults(
   marathon: IConstruct & { readonly masters: Masters },
   application: Application,
 ): void {
-  const { given, isFromFile, leavesHostNetwork } = application;
+  const { given, options, isFromFile, leavesHostNetwork } = application;
+  marksOf(owner).completed.set(owner, options);
   guardOldDefault(owner, () => [
     leavesHostNetwork &&
       !becomesHardened(marathon.masters) && {

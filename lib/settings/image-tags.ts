@@ -38,6 +38,17 @@ export function isLatest(image: string): boolean {
   return name.endsWith(":latest") || !(/[:@]/.test(name) || Token.isUnresolved(name));
 }
 
+/** Refuses the short form `forcePullImage` without the short form `image`. */
+export function checkPullHasImage(path: string, options: { readonly image?: string; readonly forcePullImage?: boolean }): void {
+  if (options.forcePullImage !== undefined && options.image === undefined) {
+    throw new ConfigurationError(path, {
+      what: "forcePullImage requires image",
+      got: options.forcePullImage,
+      fix: "remove it, or move it beside the image in `docker`",
+    });
+  }
+}
+
 export function emptyTagDetails(property: string): ErrorDetails {
   return { what: `${property} must not have an empty tag or digest`, fix: FIX };
 }

@@ -138,9 +138,12 @@ describe("in a company's stack", () => {
 
     expect(mesos.MachineDefaults.of(cluster)).toEqual({
       access,
-      backup: { retention, includeAgents: true },
+      backup: { retention },
       tags: { owner: "it", stage: "prod" },
     });
+    expect(Object.keys(Synthesized.of(stack).resources("aws_dlm_lifecycle_policy"))).toContainEqual(
+      expect.stringContaining("/Agents/"),
+    );
   });
 
   test("ignoreDefaults turns the backups off", () => {
@@ -202,11 +205,17 @@ test("uses only the public API of its parts", () => {
     .join("\n");
 
   // The index of a folder exports its public names. Folders without public constructs are no parts.
-  expect(source.match(/from "\.\.\/(?!(contracts|core|properties|settings|terraform)\/)[\w-]+\/.*/g)).toEqual([
+  expect(source.match(/from "\.\.\/(?!(contracts|core|migrations|properties|settings|terraform)\/)[\w-]+\/.*/g)).toEqual([
     // This is no part. It knows only what version 0.5.0 of this library changed.
     'from "../record/upgrade-guard";',
+    // These pure functions decide whether an image gets PORT and HOST.
+    'from "../marathon/applications/application-kind";',
+    'from "../marathon/applications/short-forms";',
     // This is no part. Its public API is fromClusterAttributes(), which also works with a MesosTeam outside of a MesosCluster.
     'from "../teams/releases/team-releases";',
+    // These tell the masters the cluster's name, and Traefik whether its network belongs to somebody else.
+    'from "../mesos/masters/cluster-prefix";',
+    'from "../traefik/network/default-clients";',
   ]);
   expect(source.match(/\._\w+/g)).toBeNull();
 });

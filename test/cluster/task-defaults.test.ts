@@ -3,6 +3,7 @@ import { ClusterApplicationOptions, Duration, MachineAccess, MarathonNetwork, Se
 import { applicationProps } from "../../lib/cluster/cluster-application";
 import { jobProps } from "../../lib/cluster/cluster-job";
 import { completeApplication } from "../../lib/marathon/applications/complete-application";
+import { expandShortForms } from "../../lib/marathon/applications/short-forms";
 import { newStack, warningsWithId } from "../support/cluster";
 import { inputOf, newCluster } from "./clusters";
 
@@ -10,7 +11,7 @@ const SHOP = { image: "shop:1", port: 3000 };
 const volumes = [{ containerPath: "/data", hostPath: "/srv/db" }];
 const surroundings = { version: "1.11.24", isResilient: true, isHardened: true };
 const propsOf = (options: ClusterApplicationOptions) =>
-  completeApplication(applicationProps("test", "Shop", options), surroundings).options;
+  completeApplication(expandShortForms("test", applicationProps("test", "Shop", options)), surroundings).options;
 
 describe("the variables of a container", () => {
   const HOST = "0.0.0.0";

@@ -66,7 +66,7 @@ export function namesNoNetwork({ networks = [], container: { docker, type } = {}
 }
 
 /** In a bridge, even an image that runs as root stays behind the firewall of its agent. */
-export function withNetwork(options: ApplicationOptions, isHardened: boolean): ApplicationOptions {
+export function withNetwork<Options extends MarathonApplicationOptions>(options: Options, isHardened: boolean): Options {
   const { container, networks, portDefinitions = [{ name: "default" }] } = options;
   if (container?.docker !== undefined && (container.portMappings ?? []).length > 0) {
     return { ...options, networks: networks ?? [MarathonNetwork.bridge()] };

@@ -155,12 +155,6 @@ export class MarathonApplication extends Construct implements IMarathonApplicati
    */
   public readonly _deployed: TerraformResource;
 
-  /**
-   * The definition with all defaults.
-   * @internal
-   */
-  public readonly _settings: MarathonApplicationOptions;
-
   private readonly needs: TaskNeeds;
   private role?: TaskRole;
   private readonly findUrl: () => string;
@@ -184,7 +178,6 @@ export class MarathonApplication extends Construct implements IMarathonApplicati
     ]);
     checkValue(path, { id: application.id }, ADDRESS);
     this.applicationId = application.id;
-    this._settings = application.completed?.options ?? props;
     this.findUrl = () => firstUrl(this, api, application.workload);
     this.findHost = () => firstTcpHost(this, api, application.workload);
     api.contents.addApplication(path, application.id);

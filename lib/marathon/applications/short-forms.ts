@@ -3,6 +3,7 @@ import { ConfigurationError } from "../../core/errors";
 import { indexOfPort } from "../../core/ports";
 import { warn } from "../../core/warnings";
 import { checkAtMostOne } from "../../settings/at-most-one";
+import { checkPullHasImage } from "../../settings/image-tags";
 import { MarathonApplicationSettings } from "./application-options";
 import { MarathonNetwork } from "./network";
 
@@ -14,6 +15,16 @@ export interface MarathonApplicationShortForms extends MarathonApplicationSettin
    * @default - `cmd` runs in the file system of its agent
    */
   readonly image?: string;
+
+  /**
+   * Whether each new instance pulls `image`, even if its agent has it. This is short for `container.docker.forcePullImage`.
+   *
+   * The default spares an application with a volume, because a restart could upgrade its database. It also ignores a tag
+   * that is known only after apply.
+   *
+   * @default - in both forms, true with the tag `latest` or without a tag, unless the application has a volume
+   */
+  readonly forcePullImage?: boolean;
 
   /**
    * Port on which the container listens. This is short for one entry of `container.portMappings` in a bridge network. With `networks`,
@@ -41,6 +52,7 @@ export function expandShortForms<Options extends MarathonApplicationShortForms>(
     ...containerSettings(options),
     ...(healthCheckPath !== undefined && { healthChecks: [{ path: healthCheckPath, portIndex: servingPortIndex(options) }] }),
     image: undefined,
+    forcePullImage: undefined,
     port: undefined,
     healthCheckPath: undefined,
   };
@@ -58,6 +70,7 @@ function checkShortForms(path: string, options: MarathonApplicationShortForms): 
   checkAtMostOne(path, { port, "container.portMappings": container?.portMappings });
   checkAtMostOne(path, { port, networks });
   checkAtMostOne(path, { healthCheckPath, healthChecks });
+  checkPullHasImage(path, options);
 
   if (port !== undefined && (image ?? container?.docker) === undefined) {
     throw new ConfigurationError(path, {
@@ -81,12 +94,12 @@ function isImageWithoutPort({ image, port, container, networks }: MarathonApplic
 }
 
 function containerSettings(options: MarathonApplicationShortForms): MarathonApplicationSettings {
-  const { image, port, container, networks, routes } = options;
+  const { image, forcePullImage, port, container, networks, routes } = options;
   if (image === undefined && port === undefined) {
     return {};
   }
 
-  const docker = image === undefined ? container?.docker : { image };
+  const docker = image === undefined ? container?.docker : { image, forcePullImage };
   const portMappings = port === undefined ? container?.portMappings : [{ containerPort: port, hostPort: 0 }];
   return {
     container: { ...container, docker, portMappings },

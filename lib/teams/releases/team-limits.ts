@@ -5,7 +5,6 @@ import { ConfigurationError, ErrorDetails, throwAll } from "../../core/errors";
 import { isUnresolved } from "../../machine/unresolved";
 import { MarathonApplicationProps } from "../../marathon";
 import { CATALOGUE } from "../../marathon/applications/application-catalogue";
-import { withNetwork } from "../../marathon/applications/complete-application";
 import { MetronomeJobProps } from "../../metronome";
 import { CATALOGUE as JOB_CATALOGUE } from "../../metronome/jobs/job-catalogue";
 import { isWholeMatch, TABLE, Violation, violationsOf } from "./request-rules";
@@ -39,7 +38,7 @@ export function checkTeamApplication(path: string, team: string, props: TeamAppl
   };
   report(path, [
     ...foreignId(`/${team}/`, id),
-    ...containerErrors(withNetwork(props, false), container.docker !== undefined && container.type !== "MESOS"),
+    ...containerErrors(props, container.docker !== undefined && container.type !== "MESOS"),
     ...timeoutErrors(props),
     ...labelErrors(props),
     ...unavailable(features, "addApplication()"),
@@ -98,10 +97,7 @@ function foreignId(prefix: string, id: string): ErrorDetails[] {
   return isUnresolved(id) || !id.startsWith(prefix) ? [{ what, got: id, fix: `use an ID such as ${prefix}worker` }] : [];
 }
 
-function containerErrors(
-  { networks = [] }: Pick<TeamApplicationProps | TeamJobProps, "networks">,
-  usesDocker: boolean,
-): ErrorDetails[] {
+function containerErrors({ networks = [] }: TeamApplicationProps | TeamJobProps, usesDocker: boolean): ErrorDetails[] {
   if (usesDocker && networks.length === 1 && networks[0]._mode === "container/bridge") {
     return [];
   }

@@ -5,6 +5,8 @@ import { ConfigurationError } from "../../core/errors";
 import { TerraformLocal, TerraformStack } from "../../core/terraform";
 import { WarningDetails } from "../../core/warning-ids";
 import { MarathonApplication } from "../../marathon";
+import { withNetwork } from "../../marathon/applications/complete-application";
+import { expandShortForms } from "../../marathon/applications/short-forms";
 import { MetronomeJob } from "../../metronome";
 import { createAfter, orderStacks, setOwner } from "../../terraform/stack-order";
 import { checkOptions, claimKey, Deployment, DeploymentStep, FrameworkApi } from "../../workloads/framework-api";
@@ -63,8 +65,10 @@ export class TeamReleases extends Construct {
   }
 
   public addApplication(scope: Construct, id: string, props: TeamApplicationProps, taskRole?: string): MarathonApplication {
-    checkTeamApplication(`${scope.node.path}/${id}`, this.names.teamName, props);
-    this.uses.set(props.id, { ...props, taskRole });
+    const path = `${scope.node.path}/${id}`;
+    const settings = withNetwork(expandShortForms(path, props), false);
+    checkTeamApplication(path, this.names.teamName, settings);
+    this.uses.set(props.id, { ...settings, taskRole });
     return new MarathonApplication(scope, id, { ...props, marathon: this.frameworks.marathon });
   }
 

@@ -42,7 +42,8 @@ describe("with pools that are created after the application", () => {
   });
 
   test("the barrier has no arguments that could change", () => {
-    expect(Object.keys(Synthesized.of(stack).resource("terraform_data", "Marathon/cluster"))).toEqual(["depends_on"]);
+    const { depends_on: _, ...rest } = Synthesized.of(stack).resource("terraform_data", "Marathon/cluster");
+    expect(rest).toEqual({ input: expect.anything(), lifecycle: { ignore_changes: ["input"] } });
   });
 
   test("instances depend on the outbound rules of their groups", () => {

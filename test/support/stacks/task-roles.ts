@@ -9,7 +9,12 @@ export function clusterForRoles(defaults: mesos.MachineDefaultsProps = {}, maste
   const stack = newStack();
   new mesos.MachineDefaults(stack, "Defaults", { access: mesos.MachineAccess.systemsManager(), ...defaults });
   const zooKeeper = new mesos.ZooKeeperEnsemble(stack, "ZooKeeper", { network: newNetwork(stack), size: 1 });
-  const masters = new mesos.MesosMasters(stack, "Masters", { zooKeeper, taskUser: "tasks", ...mastersProps });
+  const masters = new mesos.MesosMasters(stack, "Masters", {
+    zooKeeper,
+    security: mesos.ClusterSecurity.open(),
+    taskUser: "tasks",
+    ...mastersProps,
+  });
   const marathon = new mesos.MarathonService(stack, "Marathon", { masters });
 
   const addPool = (id: string, props: Partial<mesos.MesosAgentPoolProps> = {}, scope = stack) =>
