@@ -109,7 +109,7 @@ function propertiesOf(construct: string): Set<string> {
   const collect = (struct: string) => {
     for (const text of SOURCES) {
       const [, parents = "", body] =
-        new RegExp(`export interface ${struct}(?: extends ([^{]*))? \\{([^]*?)\\n\\}`).exec(text) ?? [];
+        new RegExp(`export interface ${struct}(?:\\s+extends ([^{]*))? \\{([^]*?)\\n\\}`).exec(text) ?? [];
       [...(body ?? "").matchAll(/^ {2}readonly (\w+)\??:/gm)].forEach(([, name]) => found.add(name));
       parents
         .split(",")

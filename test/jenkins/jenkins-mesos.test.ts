@@ -2,6 +2,7 @@ import type { TerraformStack } from "cdktf";
 import {
   ClusterSecurity,
   Connections,
+  DefaultSetting,
   DockerEngine,
   JavaRuntime,
   JenkinsAgentTemplate,
@@ -180,7 +181,11 @@ describe("machines of agents", () => {
 
   test("get a supported Java from their operating system", () => {
     const { stack, masters } = withJenkins({ packages: JenkinsPackages.stable({ version: "2.504.3" }), plugins: OLDER_PLUGINS });
-    new MesosAgentPool(stack, "Agents", { masters, operatingSystem: OperatingSystem.DEBIAN_12 });
+    new MesosAgentPool(stack, "Agents", {
+      masters,
+      operatingSystem: OperatingSystem.DEBIAN_12,
+      ignoreDefaults: [DefaultSetting.ACCESS],
+    });
     const cluster = SynthesizedCluster.fromStack(stack);
     expect(cluster.machine("jenkins-1").packages).toContain("openjdk-21-jre-headless");
     expect(cluster.machine("agents-####").packages).toContain("openjdk-17-jre-headless");

@@ -1,4 +1,4 @@
-import { App, DefaultTokenResolver, StringConcat, TerraformStack, Tokenization } from "cdktf";
+import { App, TerraformStack } from "cdktf";
 import {
   ClusterSecurity,
   MachineAccess,
@@ -178,18 +178,18 @@ test("synthesis warns about dependencies that do not connect, and about routes t
   ]);
 });
 
-test("a database without routes has no listed address and a warning, but keeps its labels and its url", () => {
+test("a database without routes gets no route, and so has no url", () => {
   const { stack, pool, traefik, app } = cluster();
   pool();
   traefik({ tcpPorts: undefined });
-  const { url } = app("/db", { ...VOLUME, healthChecks: [{ command: "pg_isready" }] });
+  const db = app("/db", { ...VOLUME, healthChecks: [{ command: "pg_isready" }] });
   app("/wiki", { ...VOLUME, healthChecks: [{ path: "/" }] });
   expect(urlsOf(stack)).toEqual({ "/wiki": ["http://wiki.marathon"] });
-  expect(deployed(stack, "db").definition.labels).toBeUndefined();
-  expect(Tokenization.resolve(url, { scope: stack, resolver: new DefaultTokenResolver(new StringConcat()) })).toBe(
-    "http://db.marathon",
-  );
-  expect(warningsOf(stack)).toEqual([expect.stringContaining("/db has a persistent volume and no routes")]);
+  expect(deployed(stack, "db").definition.labels).toEqual({ "traefik.enable": "false" });
+  expect(warningsOf(stack)).toEqual([]);
+
+  void db.url;
+  expect(() => stack.runAllValidations()).toThrow("url of the application /db is unknown");
 });
 
 test.each<[string, Partial<TraefikDiscoveryProps>, Array<Partial<MarathonApplicationProps>>]>([

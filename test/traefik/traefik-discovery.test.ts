@@ -170,7 +170,6 @@ describe("Traefik", () => {
 
   test("adds its rules to the given security group", () => {
     expect(edgesOf(cluster({ securityGroupId: "sg-own" }).stack)).toEqual([
-      "10.20.0.0/16 -> sg-own 80/tcp: clients of the applications",
       "sg-own -> sg-marathon 8081/tcp: Traefik to Marathon",
     ]);
   });
