@@ -50,7 +50,7 @@ describe("a newcomer's mistakes in a hardened cluster", () => {
 
   test("a type and a name in an application, and then a rule across its properties", () => {
     const container = { docker: { image: "nginx" }, portMappings: [{ containerPort: 80 }] };
-    const props = { marathon, id: "/web", container };
+    const props = { marathon, id: "/web", container, networks: [mesos.MarathonNetwork.host()] };
     const typos = { mem: 512, healthCheck: [{ path: "/" }] };
     expect(linesOf(() => new mesos.MarathonApplication(stack, "Web", untyped({ ...props, ...typos })))).toEqual([
       "[company/Web] the property healthCheck does not exist and has no effect; did you mean healthCheckPath?",
