@@ -2,10 +2,12 @@ import { SecurityGroup } from "@cdktf/provider-aws/lib/security-group";
 import { App, TerraformStack, Testing } from "cdktf";
 import {
   Connections,
+  DefaultSetting,
   MachineAccess,
   MarathonApplication,
   MarathonService,
   MesosAgentPool,
+  MesosAgentPoolOptions,
   MesosMasters,
   NodeGroup,
   Port,
@@ -16,13 +18,13 @@ import { archive, LIBRARY, smallCluster } from "./marathon/marathons";
 import { newNetwork, newStack, Synthesized } from "./support/cluster";
 
 /** A cluster with the network, the ensemble, the masters and the agents in a stack each. */
-function inFourStacks() {
+function inFourStacks(ofAgents: MesosAgentPoolOptions = {}) {
   const app: App = Testing.app();
   const stacks = ["network", "zookeeper", "masters", "agents"].map((id) => newStack(id, app));
   const network = newNetwork(stacks[0]);
   const zooKeeper = new ZooKeeperEnsemble(stacks[1], "ZooKeeper", { network });
   const masters = new MesosMasters(stacks[2], "Masters", { zooKeeper });
-  new MesosAgentPool(stacks[3], "Agents", { masters, size: 2 });
+  new MesosAgentPool(stacks[3], "Agents", { masters, size: 2, ...ofAgents });
   return { stacks, network };
 }
 
@@ -63,10 +65,12 @@ test("each stack needs only those before it", () => {
 });
 
 test("a cluster over several stacks has the same machines and connections as one in one stack", () => {
-  const { stacks } = inFourStacks();
+  // With access, only the agents in the masters' stack get the executor that a drain needs.
+  const ofAgents = { ignoreDefaults: [DefaultSetting.ACCESS] };
+  const { stacks } = inFourStacks(ofAgents);
   const one = newStack("one");
   const zooKeeper = new ZooKeeperEnsemble(one, "ZooKeeper", { network: newNetwork(one) });
-  new MesosAgentPool(one, "Agents", { masters: new MesosMasters(one, "Masters", { zooKeeper }), size: 2 });
+  new MesosAgentPool(one, "Agents", { masters: new MesosMasters(one, "Masters", { zooKeeper }), size: 2, ...ofAgents });
   const [apart, together] = [SynthesizedCluster.fromStack(...stacks), SynthesizedCluster.fromStack(one)];
   const files = (cluster: SynthesizedCluster) =>
     cluster.machines.map(({ name, packages, services, files }) => ({

@@ -5,6 +5,8 @@ import { files, only, warned } from "./team-files";
 
 const OVERRIDE = { environment: { CASC_MERGE_STRATEGY: "override" } };
 const OLD_PLUGIN = { plugins: pluginsFor("2.0") };
+/** An external realm requires a strategy. This one needs no plugin. */
+const STRATEGY = "authorizationStrategy: { loggedInUsersCanDoAnything: { allowAnonymousRead: false } }";
 const withPlugin = (name: string) => ({ plugins: [...JenkinsPlugins.MESOS_2_0, plugin(name, "1.0")] });
 
 describe("settings that undo the library's defaults", () => {
@@ -228,7 +230,7 @@ describe("keys", () => {
   test.each([
     ["jobs: [{ script: a }]", "job-dsl"],
     ["credentials: {}", "credentials"],
-    ["jenkins: { securityRealm: { LDAP: {} } }", "ldap"],
+    [`jenkins: { ${STRATEGY}, securityRealm: { LDAP: {} } }`, "ldap"],
     ["jenkins: { clouds: [{ kubernetes: {} }] }", "kubernetes"],
   ])("%j needs the plugin %s", (text, name) => {
     expect(warned("jenkins-missing-plugin", text)).toEqual(only(`add "${name}" to pluginNames`));
@@ -254,13 +256,14 @@ describe("keys", () => {
 });
 
 describe("servers", () => {
-  const ldap = (server: string) => `jenkins: { securityRealm: { ldap: { configurations: [{ server: '${server}' }] } } }`;
+  const ldap = (server: string) =>
+    `jenkins: { ${STRATEGY}, securityRealm: { ldap: { configurations: [{ server: '${server}' }] } } }`;
 
   test.each([
     [ldap("a.example.com ldaps://b.example.com c.example.com:3268"), [389, 636, 3268]],
     [ldap("ldaps://${readFile:/host}:1636"), [1636]],
     [ldap("${readFile:/server}"), []],
-    ["jenkins: { securityRealm: { activeDirectory: { domains: [{ servers: 'a:3269,b:3269' }] } } }", [3269]],
+    [`jenkins: { ${STRATEGY}, securityRealm: { activeDirectory: { domains: [{ servers: 'a:3269,b:3269' }] } } }`, [3269]],
     ["unclassified: { mailer: { smtpHost: mail } }", [25]],
     ["unclassified: { mailer: { smtpHost: mail, useSsl: yes } }", [465]],
     ["unclassified: { email-ext: { mailAccount: { smtpHost: mail, smtpPort: 587 } } }", [587]],

@@ -94,7 +94,9 @@ describe("a rule for the client's address", () => {
 
   test("gets the same warning with Traefik 1", () => {
     const labels = { "traefik.frontend.whiteList.sourceRange": "10.1.0.0/16" };
-    expect(hidden([{ id: "/old", labels }], { loadBalancer: true, publicHttps: undefined })).toEqual(["/old"]);
+    expect(
+      hidden([{ id: "/old", labels }], { loadBalancer: true, publicHttps: undefined, binary: { version: "1.7.33" } }),
+    ).toEqual(["/old"]);
   });
 });
 
