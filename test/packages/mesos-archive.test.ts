@@ -1,6 +1,7 @@
 import { TerraformVariable, Testing } from "cdktf";
 import { BookClusterB } from "../../examples/book-cluster-b/stack";
 import {
+  ClusterSecurity,
   CniNetwork,
   DockerEngine,
   JenkinsMesos,
@@ -34,7 +35,7 @@ const archive = (props: Partial<MesosArchiveProps> = {}) => MesosPackages.archiv
 function cluster(packages: MesosPackages, pool: Partial<MesosAgentPoolProps> = {}, stack = newStack()) {
   const machines = { ...XENIAL, operatingSystem: pool.operatingSystem ?? XENIAL.operatingSystem, packages };
   const zooKeeper = new ZooKeeperEnsemble(stack, "ZooKeeper", { network: newNetwork(stack) });
-  const masters = new MesosMasters(stack, "Masters", { zooKeeper, ...machines });
+  const masters = new MesosMasters(stack, "Masters", { zooKeeper, security: ClusterSecurity.open(), ...machines });
   new MesosAgentPool(stack, "Agent", { masters, ...machines, ...pool });
   const machine = (name = "agent-####") => SynthesizedCluster.fromStack(stack).machine(name);
   return { stack, masters, machine };

@@ -3,6 +3,7 @@ import { gunzipSync } from "zlib";
 import { TerraformVariable } from "cdktf";
 import {
   ArchiveBuilder,
+  ClusterSecurity,
   DockerEngine,
   MesosMasters,
   MesosPackages,
@@ -190,7 +191,12 @@ describeUnless(missingForVendors(), "check", () => {
       const packages = MesosPackages.clusterd({
         repository: PackageRepository.apt({ ...APT, key: RepositoryKey.fromUrl(KEY_URL) }),
       });
-      new MesosMasters(stack, "Masters", { nodes, packages, zooKeeper: new ZooKeeperEnsemble(stack, "Zk", { nodes }) });
+      new MesosMasters(stack, "Masters", {
+        nodes,
+        packages,
+        zooKeeper: new ZooKeeperEnsemble(stack, "Zk", { nodes }),
+        security: ClusterSecurity.open(),
+      });
     });
     expect(await project.problems()).toEqual([
       expect.stringMatching(`^warning key .* ${key.fingerprint} is not pinned`),

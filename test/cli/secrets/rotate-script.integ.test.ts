@@ -2,7 +2,7 @@ import { spawnSync } from "child_process";
 import { mkdirSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from "fs";
 import { userInfo } from "os";
 import { dirname, join } from "path";
-import { MachineAccess, MesosMasters, Secret, ZooKeeperEnsemble } from "../../../lib";
+import { ClusterSecurity, MachineAccess, MesosMasters, Secret, ZooKeeperEnsemble } from "../../../lib";
 import { leavingDropIn } from "../../../lib/contracts/manifests/scaling-group";
 import { SECRETS_FILE, SECRETS_SCRIPT } from "../../../lib/machine/secrets/secret-files";
 import { checkedReport } from "../../contracts/check";
@@ -34,7 +34,9 @@ function boot(python: string, access?: MachineAccess): string {
   cluster.deploy((stack) => {
     const zooKeeper = new ZooKeeperEnsemble(stack, "Zk", { network: newNetwork(stack), access });
     const authentication = { http: false, agents: { principal: "agent", secret: Secret.fromParameter("/agents") } };
-    const workers = addWorkers(new MesosMasters(stack, "Masters", { zooKeeper, authentication, access }));
+    const workers = addWorkers(
+      new MesosMasters(stack, "Masters", { zooKeeper, authentication, access, security: ClusterSecurity.open() }),
+    );
     [{ path }] = workers.nodes._machines.builders[0].config.secretFiles;
   });
   cluster.group.members.splice(1);
