@@ -1,5 +1,5 @@
 import { TerraformStack } from "cdktf";
-import { MesosCluster, SynthesizedCluster, TraefikDiscoveryProps } from "../../lib";
+import { MachineAccess, MesosCluster, SynthesizedCluster, TraefikDiscoveryProps } from "../../lib";
 import { printedAtUpgrade } from "../marathon/default-clusters";
 import { newNetwork, newStack, warningsWithId } from "../support/cluster";
 import { published } from "./published";
@@ -33,7 +33,8 @@ describe("the first plan of a stack from 0.6.0", () => {
     [{ clientCidrs: [], binary: { version: "2.11" } }, []],
     [{ clientCidrs: [], tcpPorts: [5432] }, []],
   ])("with %j prints %j", (props, properties) => {
-    expect(printedAtUpgrade(published([], props).stack).Traefik ?? []).toEqual(properties);
+    const { stack } = published([], { access: MachineAccess.systemsManager(), ...props });
+    expect(printedAtUpgrade(stack).Traefik ?? []).toEqual(properties);
   });
 
   test("prints nothing for the Traefik and the Jenkins of a MesosCluster", () => {
