@@ -1,5 +1,5 @@
 import { Lazy } from "cdktf";
-import { AclEntity, MarathonService, MesosAcls, MesosAgentPool, MesosResources, Secret } from "../../lib";
+import { AclEntity, DefaultSetting, MarathonService, MesosAcls, MesosAgentPool, MesosResources, Secret } from "../../lib";
 import { archive, LIBRARY } from "../marathon/marathons";
 import { Synthesized } from "../support/cluster";
 import { withMasters } from "./clusters";
@@ -23,7 +23,7 @@ interface Given {
 }
 
 function synthesize({ acls = ACLS, authentication = AUTHENTICATION, framework, resources }: Given): void {
-  const { stack, masters } = withMasters({ acls, authentication });
+  const { stack, masters } = withMasters({ acls, authentication, ignoreDefaults: [DefaultSetting.ACCESS] });
   new MesosAgentPool(stack, "Agents", {
     masters,
     resources: resources === undefined ? undefined : MesosResources.parse(resources),

@@ -64,7 +64,8 @@ describe("fault domains", () => {
 
   test("of masters without those of agents cause a warning", () => {
     const { stack, masters } = withMasters({ flags: { domain: DOMAIN } });
-    new MesosAgentPool(stack, "Bare", { masters });
+    new MesosAgentPool(stack, "Bare", { masters, zoneAware: false });
+    new MesosAgentPool(stack, "Default", { masters });
     new MesosAgentPool(stack, "Placed", { masters, flags: { domain: DOMAIN } });
     expect(warnings(stack)).toEqual([expect.stringMatching(/^test\/Bare: flags.domain is not set, but the masters have one/)]);
   });

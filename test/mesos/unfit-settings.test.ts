@@ -1,5 +1,6 @@
 import {
   CniNetwork,
+  DefaultSetting,
   DockerEngine,
   MachineImage,
   MarathonPackages,
@@ -107,10 +108,12 @@ test.each([
 
 test("agents and frameworks warn about TLS on the masters alone", () => {
   const warning = expect.stringContaining("only the masters have libprocess.sslEnabled; set `tls`");
-  expect(poolWarnings({}, { libprocess })).toEqual([warning]);
+  // A drain would need the masters' CA.
+  const undrained = { ignoreDefaults: [DefaultSetting.ACCESS] };
+  expect(poolWarnings(undrained, { libprocess })).toEqual([warning]);
   expect(warnings(withMarathon({ libprocess }))).toEqual([warning]);
-  expect(poolWarnings({ libprocess }, { libprocess })).toEqual([]);
-  expect(poolWarnings({}, { libprocess: { ...libprocess, sslSupportDowngrade: true } })).toEqual([]);
+  expect(poolWarnings({ ...undrained, libprocess }, { libprocess })).toEqual([]);
+  expect(poolWarnings(undrained, { libprocess: { ...libprocess, sslSupportDowngrade: true } })).toEqual([]);
 });
 
 test("a reservation warns about resources that its agent lacks", () => {

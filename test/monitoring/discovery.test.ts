@@ -141,11 +141,11 @@ describe("services that follow the metrics", () => {
 
   test("get tags only with clusterName, and Traefik gets Telegraf only with it", () => {
     const [named, unnamed] = [withTraefik({}, "a"), withTraefik({})];
-    const unit = SynthesizedCluster.fromStack(named).machine("traefik-1").file("/usr/local/lib/systemd/system/traefik.service");
+    const settings = SynthesizedCluster.fromStack(named).machine("traefik-1").file("/etc/traefik/traefik.toml");
 
     expect(withTelegraf(named).sort()).toEqual(["framework-1", "node-1", "traefik-1"]);
     expect(tagsOf(named, "Framework/framework-1")).toMatchObject({ "mesos-constructs:metrics": "http:9273" });
-    expect(unit.content).toContain("--metrics.prometheus=true");
+    expect(settings.content).toContain("[metrics.prometheus]");
     expect(withTelegraf(unnamed)).toEqual(["framework-1", "node-1"]);
     expect(JSON.stringify(Synthesized.of(unnamed).json)).not.toMatch(/mesos-constructs:cluster|metrics\.prometheus/);
   });

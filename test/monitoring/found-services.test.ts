@@ -1,6 +1,7 @@
 import { App, TerraformStack, TerraformVariable } from "cdktf";
 import {
   ClusterSecurity,
+  DefaultSetting,
   JenkinsMesos,
   MachineContent,
   MarathonService,
@@ -132,7 +133,10 @@ describe("a Marathon that is not listed gets a warning and no alarm", () => {
 
   test.each<[string, Partial<MarathonServiceProps>]>([
     ["its machines have your instance profile", { size: 1, instanceProfileName: "corp" }],
-    ["no other machine with Telegraf runs Debian", { size: 1, operatingSystem: OperatingSystem.DEBIAN_12 }],
+    [
+      "no other machine with Telegraf runs Debian",
+      { size: 1, operatingSystem: OperatingSystem.DEBIAN_12, ignoreDefaults: [DefaultSetting.ACCESS] },
+    ],
     [
       "Telegraf may not trust its certificate",
       { tls: { privateKey: secret, certificate: secret }, options: { disableHttp: true } },

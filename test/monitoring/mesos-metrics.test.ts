@@ -2,6 +2,7 @@ import { App, TerraformStack, Testing } from "cdktf";
 import {
   ClusterSecurity,
   Connections,
+  DefaultSetting,
   MachineCertificates,
   MarathonService,
   MesosAgentPool,
@@ -173,7 +174,10 @@ describe("metrics of a cluster", () => {
   test("are collected with the TLS settings and the credential of the cluster", () => {
     const credential = { principal: "metrics", secret: Secret.fromParameter("/mesos/metrics") };
     const tls = MesosTls.mutual(MachineCertificates.fromParameters("/mesos/tls"));
-    const { stack } = cluster({ credential }, { tls, authentication: { credentials: [credential] } });
+    const { stack } = cluster(
+      { credential },
+      { tls, authentication: { credentials: [credential] }, ignoreDefaults: [DefaultSetting.ACCESS] },
+    );
     const secrets = (name: string) =>
       SynthesizedCluster.fromStack(stack)
         .machines.find((machine) => machine.name === name)
@@ -186,7 +190,10 @@ describe("metrics of a cluster", () => {
   });
 
   test("are collected over the scheme of each daemon", () => {
-    const { stack } = cluster({}, { libprocess: { sslEnabled: true, sslKeyFile: "/k", sslCertFile: "/c" } });
+    const { stack } = cluster(
+      {},
+      { libprocess: { sslEnabled: true, sslKeyFile: "/k", sslCertFile: "/c" }, ignoreDefaults: [DefaultSetting.ACCESS] },
+    );
     const conf = (name: string, file: string) =>
       SynthesizedCluster.fromStack(stack)
         .machines.find((machine) => machine.name === name)
@@ -201,10 +208,10 @@ const edgeOrder = (edge: string) => edge.replace(/\d+\/tcp/, (port) => port.padS
 
 describe("alarms", () => {
   const alarms = { alarmActions: [TOPIC] };
-  /** Without the alarms about machines, which have their own tests. */
+  /** Without the alarms about machines and backups, which have their own tests. */
   const alarmsOf = (stack: TerraformStack) => {
     const all = Object.entries(Synthesized.of(stack).resources("aws_cloudwatch_metric_alarm"));
-    return Object.fromEntries(all.filter(([path]) => !/scheduled-event|status-check-failed/.test(path)));
+    return Object.fromEntries(all.filter(([path]) => !/scheduled-event|status-check-failed|backup-/.test(path)));
   };
 
   test("watch the values of the leader, and treat missing metrics as a failure", () => {
@@ -389,6 +396,7 @@ describe("metrics", () => {
       network: zooKeeper.network,
       hostnamePrefix: "silent",
       fourLetterWordWhitelist: ["ruok"],
+      ignoreDefaults: [DefaultSetting.ACCESS],
     });
     const silentMasters = new MesosMasters(stack, "SilentMasters", { zooKeeper: silent, security: ClusterSecurity.open() });
     expect(() => new MesosMetrics(stack, "C", { masters: silentMasters, destinations })).toThrow(

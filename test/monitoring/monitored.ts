@@ -37,7 +37,7 @@ export function monitored({ clusterName, isClosed = false, hasAlarms = false, ci
   const network = newNetwork(stack, { availabilityZones: ["eu-west-1a", "eu-west-1b"], ...(cidrBlock && { cidrBlock }) });
   const nodes = new NodeGroup(stack, "Node", { network, size: 1, instanceType: "m6i.2xlarge" });
   const zooKeeper = new ZooKeeperEnsemble(stack, "ZooKeeper", { nodes });
-  const security = isClosed ? ClusterSecurity.closed({ parameters: "/c" }) : undefined;
+  const security = isClosed ? ClusterSecurity.closed({ parameters: "/c" }) : ClusterSecurity.open();
   const masters = new MesosMasters(stack, "Masters", { nodes, zooKeeper, security });
   const framework = { masters, nativeJavaLibrary: LIBRARY };
   const marathon = new MarathonService(stack, "Marathon", { ...framework, packages: marathonArchive() });

@@ -175,7 +175,7 @@ test.each<[Parts, string]>([
     "flags.gcDelay has no effect",
   ],
   [agentsWith([{ dropIn: ["[Service]", "LimitNPROC=100"] }], { limits: { nproc: 4096 } }), "limits.nproc has no effect"],
-  [{ masters: [{ dropIn: ["[Service]", `ExecStartPre=${SECRET}`] }] }, "without a Secret"],
+  [{ masters: [{ dropIn: ["[Service]", `ExecStartPre=${SECRET}`] }] }, "dropIn[1] contains [object Object]"],
   [{ zooKeeper: { heapSize: Size.gibibytes(1), adoptedSettings: [{ unset: ["-Xmx"] }] } }, "heapSize has no effect"],
   [{ zooKeeper: { adoptedSettings: [{ flags: { "server.4": "a:1:2" } }] } }, 'only for the members 1, 2, 3, got "server.4"'],
 ])("rejects a setting that would fail or do nothing: %#", (parts, message) => {

@@ -27,7 +27,7 @@ function cluster(settings: Settings, isClosed = false, stack = newStack()): Terr
   const nodes = new NodeGroup(stack, "Nodes", { network, size: 1, instanceType: "m5.2xlarge" });
   const shared = isClosed ? {} : { nodes };
   const zooKeeper = new ZooKeeperEnsemble(stack, "ZooKeeper", { nodes, ...settings.zookeeper });
-  const security = isClosed ? ClusterSecurity.closed({ parameters: "/mesos/test" }) : undefined;
+  const security = isClosed ? ClusterSecurity.closed({ parameters: "/mesos/test" }) : ClusterSecurity.open();
   const masters = new MesosMasters(stack, "Masters", { nodes, zooKeeper, security, ...settings["mesos-master"] });
   new MesosAgentPool(stack, "Agents", { masters, ...settings["mesos-agent"] });
   const marathon = new MarathonService(stack, "Marathon", { masters, ...settings.marathon });

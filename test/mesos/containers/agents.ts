@@ -1,4 +1,12 @@
-import { MachineImage, MesosAgentPool, MesosPackages, OperatingSystem, PackageRepository, RepositoryKey } from "../../../lib";
+import {
+  DefaultSetting,
+  MachineImage,
+  MesosAgentPool,
+  MesosPackages,
+  OperatingSystem,
+  PackageRepository,
+  RepositoryKey,
+} from "../../../lib";
 import { SynthesizedCluster, SynthesizedMachine } from "../../../lib/testing";
 import { withMasters } from "../clusters";
 
@@ -15,6 +23,7 @@ export const XENIAL = {
 export const CENTOS = {
   operatingSystem: OperatingSystem.CENTOS_7,
   image: MachineImage.ami("ami-0123456789abcdef0"),
+  ignoreDefaults: [DefaultSetting.ACCESS],
   packages: MesosPackages.mesosphere({
     version: "1.11.0",
     repository: PackageRepository.yum({ baseurl: "https://mirror.example.com/el/7/$basearch", key }),

@@ -1,5 +1,6 @@
 import {
   ClusterSecurity,
+  DefaultSetting,
   MachineImage,
   MesosAgentPool,
   MesosMasters,
@@ -16,6 +17,7 @@ export const LINES = {
   "Mesosphere, 1.11.0": {
     packages: MesosPackages.mesosphere({ version: "1.11.0" }),
     operatingSystem: OperatingSystem.CENTOS_7,
+    ignoreDefaults: [DefaultSetting.ACCESS],
     image: MachineImage.ami("ami-1"),
   },
   "Mesosphere, 1.0.1": {

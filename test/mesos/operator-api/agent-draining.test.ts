@@ -1,6 +1,7 @@
 import { TerraformStack } from "cdktf";
 import {
   ClusterSecurity,
+  DefaultSetting,
   Duration,
   MachineAccess,
   MesosAgentPool,
@@ -18,7 +19,8 @@ interface Reached {
   readonly ofAnotherStack?: boolean;
 }
 
-const access = (is: boolean) => (is ? { access: MachineAccess.ssh({ strictHostKeyChecking: false }) } : {});
+const access = (is: boolean) =>
+  is ? { access: MachineAccess.ssh({ strictHostKeyChecking: false }) } : { ignoreDefaults: [DefaultSetting.ACCESS] };
 
 function agentsStack(
   { masters = true, agents = true, ofAnotherStack = false }: Reached,

@@ -2,6 +2,7 @@ import {
   ClosingStep,
   ClusterSecurity,
   CniNetwork,
+  DefaultSetting,
   MachineAccess,
   MachineCertificates,
   MachineImage,
@@ -85,7 +86,7 @@ test("commands of a hardened cluster get the grace period, but no token", () => 
 
 test.each<[string, Cluster]>([
   ["the user turns the flag off", { agents: { flags: { httpCommandExecutor: false } } }],
-  ["the masters do not drain them", { agents: { access: undefined } }],
+  ["the masters do not drain them", { agents: { access: undefined, ignoreDefaults: [DefaultSetting.ACCESS] } }],
   ["TLS can still be turned off", { masters: { tls: MesosTls.server(certificates, { supportDowngrade: true }) } }],
   ["the cluster is being closed", { masters: { security: ClusterSecurity.closed({ parameters, step: ClosingStep.ACCEPT }) } }],
   [

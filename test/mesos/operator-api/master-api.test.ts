@@ -1,4 +1,13 @@
-import { AclEntity, MachineCertificates, MesosMasters, MesosRoleWeight, MesosTls, Secret, ZooKeeperEnsemble } from "../../../lib";
+import {
+  AclEntity,
+  DefaultSetting,
+  MachineCertificates,
+  MesosMasters,
+  MesosRoleWeight,
+  MesosTls,
+  Secret,
+  ZooKeeperEnsemble,
+} from "../../../lib";
 import { newNetwork, newStack } from "../../support/cluster";
 import { partsOf } from "../../support/steps/setting-scripts";
 import { withMasters } from "../clusters";
@@ -36,7 +45,7 @@ describe("rejects", () => {
   test.each<[string, () => unknown, RegExp]>([
     [
       "masters without access",
-      onto(() => withMasters()),
+      onto(() => withMasters({ ignoreDefaults: [DefaultSetting.ACCESS] })),
       /^\[test\/Weight\] cannot configure test\/Masters without `access` to its machines; set it to/,
     ],
     [

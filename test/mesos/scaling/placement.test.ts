@@ -28,9 +28,9 @@ const ONLY = { Workers: SCALING };
 const MIXED = { ...ONLY, Fixed: { size: 3 } };
 const ZONED = { Fixed: { size: 2, zoneAware: true } };
 
-function withApplication(pools: Pools, options: Partial<Options>) {
+function withApplication(pools: Pools, options: Partial<Options>, ofMarathon: object = {}) {
   const { stack, pool, addMarathon } = cluster(WITH_DOMAIN);
-  new MarathonApplication(stack, "App", { marathon: addMarathon(CAPABLE), ...WEB, ...options });
+  new MarathonApplication(stack, "App", { marathon: addMarathon({ ...CAPABLE, ...ofMarathon }), ...WEB, ...options });
   Object.entries(pools).forEach(([id, props]) => pool(id, props));
   return stack;
 }
@@ -43,7 +43,7 @@ test.each<[string, Pools, MarathonConstraint[], number, string?]>([
   ["a different region", ONLY, [is("@region", "us")], 1, "^error: .* such as eu$"],
   ["two zones at once", ONLY, [is("zone", "eu-west-1a"), is("@zone", "eu-west-1b")], 1, "^error: .* such as eu-west-1a$"],
   ["a zone without a fixed machine", ZONED, [is("@zone", "eu-west-1c")], 1, "^error: .* such as eu-west-1a or eu-west-1b$"],
-  ["a pool without zones", { Fixed: {} }, [unique("zone")], 1, "^error: .* set zoneAware"],
+  ["a pool without zones", { Fixed: { zoneAware: false } }, [unique("zone")], 1, "^error: .* set zoneAware"],
   ["the user's own zone", { Workers: { ...SCALING, attributes: { zone: "dmz" } } }, [is("zone", "dmz")], 1, undefined],
   ["one instance in each zone", ONLY, [unique("zone")], 3, undefined],
   ["more instances than zones", ONLY, [maxPer("@zone", 2), unlike("zone", ".*c")], 5, "^error: .* at most 4,"],
@@ -89,8 +89,13 @@ describe("persistent volumes", () => {
     ["an attribute", tagged, [is("kind", "data")], undefined],
     ["a host name", MIXED, [is("hostname", "fixed-0002.mesos.example.internal")], undefined],
     ["scaling in a different role", { ...MIXED, Workers: { ...SCALING, flags: { defaultRole: "batch" } } }, [], undefined],
-  ])("with %s", (_, pools, constraints, pattern) => {
-    expect(findings(withApplication(pools, { ...VOLUME, constraints }), "App")).toEqual(expected(pattern));
+  ])("without resilientApplications, with %s", (_, pools, constraints, pattern) => {
+    const stack = withApplication(pools, { ...VOLUME, constraints }, { resilientApplications: false });
+    expect(findings(stack, "App")).toEqual(expected(pattern));
+  });
+
+  test("avoid the pools with scaling by default", () => {
+    expect(findings(withApplication(MIXED, VOLUME), "App")).toEqual([]);
   });
 
   test("have the same fix if the zones are known only after apply", () => {

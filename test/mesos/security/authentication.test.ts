@@ -1,6 +1,7 @@
 import {
   AclEntity,
   ClusterSecurity,
+  DefaultSetting,
   MachineAccess,
   MarathonService,
   MesosAgentPool,
@@ -48,7 +49,7 @@ function flagFiles(machine: SynthesizedMachine, service: string): Record<string,
 }
 
 function cluster(authentication: object | undefined, frameworks: "shared" | "own" | "none" = "none", agents: object = {}) {
-  const made = withMasters({ authentication, instanceType: "m6i.large" });
+  const made = withMasters({ authentication, instanceType: "m6i.large", ignoreDefaults: [DefaultSetting.ACCESS] });
   const { stack, masters } = made;
   new MesosAgentPool(stack, "Agents", { masters, ...agents });
   if (frameworks !== "none") {
@@ -330,7 +331,7 @@ describe("rejects", () => {
     expect(() => attempt({ access })).toThrow(
       /Masters\] authentication\.operator is required, because the health checks of machines with `access` must authenticate/,
     );
-    expect(() => attempt({})).not.toThrow();
+    expect(() => attempt({ ignoreDefaults: [DefaultSetting.ACCESS] })).not.toThrow();
     const authentication = { frameworks: false, http: "flags" in props ? false : undefined, operator: ADMIN };
     expect(() => attempt({ access, authentication })).not.toThrow();
   });

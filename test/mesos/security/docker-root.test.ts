@@ -4,10 +4,12 @@ import {
   JenkinsAgentNetworking,
   JenkinsMesos,
   JenkinsPackages,
+  JenkinsTls,
   MarathonApplication,
   MarathonNetwork,
   MarathonService,
   MetronomeJob,
+  MetronomeNetwork,
   MetronomeService,
 } from "../../../lib";
 import { LEAST, plugin } from "../../jenkins/jenkinses";
@@ -39,30 +41,32 @@ function bypasses(options: object, props?: object): boolean {
 }
 
 test.each<[string, boolean, object]>([
-  ["no network", true, { container: { docker: image() } }],
-  ["a user that Docker ignores", true, { container: { docker: image() }, user: "tasks" }],
-  ["root as a parameter", true, { container: { docker: image({ user: "0:100" }) } }],
+  ["no network", false, { container: { docker: image() } }],
+  ["the host's network", true, { container: { docker: image() }, networks: [MarathonNetwork.host()] }],
+  ["a user that Docker ignores", true, { container: { docker: image() }, user: "tasks", networks: [MarathonNetwork.host()] }],
+  ["root as a parameter", true, { container: { docker: image({ user: "0:100" }) }, networks: [MarathonNetwork.host()] }],
   [
     "a bridge that a parameter overrides",
     true,
     { container: { docker: image({ net: "host" }) }, networks: [MarathonNetwork.bridge()] },
   ],
   ["a bridge", false, { container: { docker: image() }, networks: [MarathonNetwork.bridge()] }],
-  ["a user as a parameter", false, { container: { docker: image({ user: "1000" }) } }],
+  ["a user as a parameter", false, { container: { docker: image({ user: "1000" }) }, networks: [MarathonNetwork.host()] }],
   ["no image", false, { cmd: "sleep infinity" }],
 ])("an application with %s gets a warning in a hardened cluster: %s", (_, expected, options) => {
   expect(bypasses(options)).toBe(expected);
 });
 
 test("an open cluster has no firewall to warn about", () => {
-  expect(bypasses({ container: { docker: image() } }, {})).toBe(false);
+  expect(bypasses({ container: { docker: image() }, networks: [MarathonNetwork.host()] }, {})).toBe(false);
 });
 
 test("warns about jobs", () => {
   const { stack, masters } = withDocker();
   const metronome = new MetronomeService(stack, "Metronome", { masters });
-  new MetronomeJob(stack, "Root", { metronome, id: "root", docker: image() });
-  new MetronomeJob(stack, "User", { metronome, id: "user", docker: image({ user: "1000" }) });
+  const networks = [MetronomeNetwork.host()];
+  new MetronomeJob(stack, "Root", { metronome, id: "root", docker: image(), networks });
+  new MetronomeJob(stack, "User", { metronome, id: "user", docker: image({ user: "1000" }), networks });
   expect(findings(stack, "Root")).toEqual([expect.stringContaining(`the job root ${BYPASS}`)]);
   expect(findings(stack, "User")).toEqual([]);
 });
@@ -77,6 +81,7 @@ test("warns about templates of Jenkins", () => {
     masters,
     ...LEAST,
     agentTemplates,
+    tls: JenkinsTls.none(),
     nativeJavaLibrary: LIBRARY,
     plugins: ["mesos", "credentials", "metrics"].map((name) => plugin(name, "1.0.0")),
     packages: JenkinsPackages.stable({ version: "2.190.3" }),

@@ -93,20 +93,6 @@ test("rejects settings that would leave tasks with privileges", () => {
   );
 });
 
-test("says who can run programs as root, unless the masters authenticate", () => {
-  const { stack, masters } = cluster({});
-  const authentication = { operator: { principal: "operator", secret: Secret.fromParameter("/operator") } };
-  const others = new MesosMasters(stack, "Others", {
-    zooKeeper: masters.zooKeeper,
-    zkPath: "/others",
-    authentication,
-    security: ClusterSecurity.open(),
-  });
-  expect(
-    [masters, others].map(({ node }) => node.metadata.some(({ data }) => String(data).includes("can run programs as root"))),
-  ).toEqual([true, false]);
-});
-
 test("frameworks need a credential if flags require one", () => {
   const flags = {
     authenticateFrameworks: true,

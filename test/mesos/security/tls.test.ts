@@ -1,5 +1,6 @@
 import {
   CniNetwork,
+  DefaultSetting,
   Duration,
   MachineCertificates,
   MarathonService,
@@ -85,8 +86,14 @@ test("warns about command tasks in CNI networks", () => {
   const warning = expect.stringMatching(
     /^test\/Agents: with tls, agents lose command tasks in cniNetworks, .* set flags\.httpCommandExecutor/,
   );
-  expect(warnings(cluster({ agents: { cniNetworks } }).stack)).toEqual([warning]);
-  expect(warnings(cluster({ agents: { cniNetworks, flags: { httpCommandExecutor: true } } }).stack)).toEqual([]);
+  expect(warnings(cluster({ agents: { cniNetworks, ignoreDefaults: [DefaultSetting.ACCESS] } }).stack)).toEqual([warning]);
+  // Agents that their masters drain have the new API.
+  expect(warnings(cluster({ agents: { cniNetworks } }).stack)).toEqual([]);
+  expect(
+    warnings(
+      cluster({ agents: { cniNetworks, ignoreDefaults: [DefaultSetting.ACCESS], flags: { httpCommandExecutor: true } } }).stack,
+    ),
+  ).toEqual([]);
   const { stack, masters } = withMasters();
   new MesosAgentPool(stack, "Agents", { masters, cniNetworks });
   expect(warnings(stack)).toEqual([]);
