@@ -65,7 +65,7 @@ function stepBlock(stack: TerraformStack, name: string, lists: readonly SecretLi
     "//": { metadata: { path: `${stack.node.path}/create secrets`, uniqueId: name } },
     lifecycle: { create_before_destroy: true },
     provisioner: localProgram(program("terraform/create-secrets.sh"), {
-      SECRETS_FILE: SECRETS_PROGRAM,
+      BUNDLE: SECRETS_PROGRAM,
       SECRETS_INPUT: programInput(`{stack = ${quotedText(stack.node.id)}, values = ${values}}`),
     }),
   };

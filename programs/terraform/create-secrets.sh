@@ -1,5 +1,5 @@
 # Creates the missing secrets, from the stack's folder. Machines cannot start without them, so this fails if it cannot run.
-# Requires the variable SECRETS_FILE.
+# Requires the variable BUNDLE.
 
 fail() {
   echo "mesos-constructs: cannot create the cluster's secrets, because $1" >&2
@@ -7,6 +7,6 @@ fail() {
 }
 node=${JSII_NODE:-node}
 command -v "$node" > /dev/null || fail "Node.js is not in the PATH; install it on the computer that runs Terraform"
-"$node" "$SECRETS_FILE" < /dev/null && exit
-[ -f "$SECRETS_FILE" ] || fail "the stack's folder lacks $SECRETS_FILE; synthesize again, and keep the whole folder for the apply"
+"$node" "$BUNDLE" < /dev/null && exit
+[ -f "$BUNDLE" ] || fail "the stack's folder lacks $BUNDLE; synthesize again, and keep the whole folder for the apply"
 exit 1

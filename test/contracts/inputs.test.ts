@@ -19,7 +19,7 @@ function stackWithAllSteps() {
     });
   const nodes = hosts("node", 0);
   const zooKeeper = new mesos.ZooKeeperEnsemble(stack, "ZooKeeper", { nodes });
-  const masters = new mesos.MesosMasters(stack, "Masters", { nodes, zooKeeper });
+  const masters = new mesos.MesosMasters(stack, "Masters", { nodes, zooKeeper, security: mesos.ClusterSecurity.open() });
   new mesos.MesosAgentPool(stack, "Agents", { masters, nodes: hosts("agent", 1), docker: mesos.DockerEngine.vendor() });
   const marathon = new mesos.MarathonService(stack, "Marathon", { masters });
   const metronome = new mesos.MetronomeService(stack, "Metronome", { masters });

@@ -44,7 +44,7 @@ describe("vendorKeys", () => {
 
   function mastersOn(scope: Construct, nodes: mesos.INamedNodes): mesos.MesosMasters {
     const zooKeeper = new mesos.ZooKeeperEnsemble(scope, "ZooKeeper", { nodes });
-    return new mesos.MesosMasters(scope, "Masters", { nodes, zooKeeper });
+    return new mesos.MesosMasters(scope, "Masters", { nodes, zooKeeper, security: mesos.ClusterSecurity.open() });
   }
 
   function stackWith(vendorKeys: Record<string, mesos.VendorKey>): TerraformStack {

@@ -49,7 +49,7 @@ function step({
   const cwd = join(project.folder, "cdktf.out/stacks/mesos");
   copyFileSync(bundledStep(SECRETS_PROGRAM), join(cwd, SECRETS_PROGRAM));
   writeFileSync(join(project.folder, "calls"), "");
-  const env = { ...project.environment, SECRETS_FILE: SECRETS_PROGRAM, SECRETS_INPUT: JSON.stringify(input), ...variables };
+  const env = { ...project.environment, BUNDLE: SECRETS_PROGRAM, SECRETS_INPUT: JSON.stringify(input), ...variables };
   const { status, stderr } = spawnSync("/bin/sh", ["-c", program("terraform/create-secrets.sh")], { cwd, env, encoding: "utf8" });
   return { status, stderr, calls: readFileSync(join(project.folder, "calls"), "utf8").match(/.+/g) ?? [] };
 }
