@@ -10,7 +10,7 @@ import { Platform } from "./released/examples/platform/stack";
 import { ProductionCluster } from "./released/examples/production/stack";
 import { Identities, identitiesOf, lostResources, StackJson } from "./support/terraform/replacements";
 
-/** The examples as they were in commit 970b0099. */
+/** The examples of commit 970b0099, with the upgrade steps of `released/970b0099.patch`. */
 const RELEASED: Readonly<Record<string, new (scope: Construct, id: string) => TerraformStack>> = {
   applications: Applications,
   "book-cluster-a": BookClusterA,

@@ -1,4 +1,4 @@
-import { MachineCertificates, MesosMasters, MesosTls, Secret, ZooKeeperEnsemble } from "../../lib";
+import { ClusterSecurity, MachineCertificates, MesosMasters, MesosTls, Secret, ZooKeeperEnsemble } from "../../lib";
 import { isOfRecord } from "../../lib/contracts/stack/record-name";
 import { newStack, Synthesized } from "../support/cluster";
 import { newHosts } from "../support/stacks/hosts";
@@ -12,6 +12,7 @@ test("existing hosts pin the locations of their secrets, and never a plain text"
     zooKeeper: new ZooKeeperEnsemble(stack, "ZooKeeper", { nodes }),
     tls: MesosTls.server(MachineCertificates.fromAuthority(authority)),
     zkAuthentication: { username: "mesos", password: Secret.unsafePlainText("hidden") },
+    security: ClusterSecurity.open(),
   });
   const pins = Object.entries(Synthesized.of(stack).json.resource.terraform_data).filter(([name]) => isOfRecord(name));
   expect(pins.map(([, { input }]) => input)).toEqual(expect.arrayContaining(["the file /etc/ca.pem", "a plain text for mesos"]));

@@ -11,13 +11,18 @@ import { FASTER_TERRAFORM } from "../../../support/terraform/terraform";
 import { LOCK_FILE, providerFolder, removeChecksums } from "../../../support/terraform/terraform-providers";
 import { missingTools } from "../../../support/tools";
 
-/** Writes a stack into a new folder, and initializes it. Returns a function that runs OpenTofu there. */
-export async function openTofuFor(stack: TerraformStack, withAws = (base: NodeJS.ProcessEnv) => base) {
+/** Returns a function that runs OpenTofu in a folder. */
+export function openTofuIn(folder: string, withAws = (base: NodeJS.ProcessEnv) => base) {
   const program = missingTools("tofu").length === 0 ? "tofu" : join(condaPackage("opentofu", "1.11.5"), "bin/tofu");
-  const folder = savedDirectory({});
   const env = withAws({ ...terraformEnvironment(), ...FASTER_TERRAFORM });
-  const tofu = async (...args: string[]) =>
+  return async (...args: string[]) =>
     (await promisify(execFile)(program, [...args, "-no-color"], { cwd: folder, env, maxBuffer: 2 ** 26 })).stdout;
+}
+
+/** Writes a stack into a new folder, and initializes it. Returns a function that runs OpenTofu there. */
+export async function openTofuFor(stack: TerraformStack, withAws?: (base: NodeJS.ProcessEnv) => NodeJS.ProcessEnv) {
+  const folder = savedDirectory({});
+  const tofu = openTofuIn(folder, withAws);
 
   const { terraform, ...json } = Synthesized.of(stack).json;
   writeFileSync(join(folder, "cdk.tf.json"), JSON.stringify({ ...json, terraform: { ...terraform, backend: undefined } }));

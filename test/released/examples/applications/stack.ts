@@ -3,6 +3,8 @@ import { TerraformStack } from "cdktf";
 import { Construct } from "constructs";
 import {
   ClusterNetwork,
+  ClusterSecurity,
+  DefaultSetting,
   DockerEngine,
   Duration,
   MachineAccess,
@@ -46,8 +48,20 @@ export class Applications extends TerraformStack {
     const access = MachineAccess.systemsManager();
     const nodes = new NodeGroup(this, "Nodes", { network, hostnamePrefix: "master", instanceType: "m6i.xlarge", access });
     const zooKeeper = new ZooKeeperEnsemble(this, "ZooKeeper", { nodes });
-    const masters = new MesosMasters(this, "Masters", { nodes, zooKeeper, cluster: "applications" });
-    new MesosAgentPool(this, "Agents", { masters, size: 3, docker: DockerEngine.distribution(), attributes: { disk: "ssd" } });
+    const masters = new MesosMasters(this, "Masters", {
+      nodes,
+      zooKeeper,
+      cluster: "applications",
+      security: ClusterSecurity.open(),
+    });
+    new MesosAgentPool(this, "Agents", {
+      masters,
+      size: 3,
+      docker: DockerEngine.distribution(),
+      attributes: { disk: "ssd" },
+      ignoreDefaults: [DefaultSetting.ACCESS],
+      zoneAware: false,
+    });
 
     const nativeJavaLibrary = NativeJavaLibrary.archive({
       url: "https://files.example.internal/libmesos-bundle-1.11.0.tar.gz",
@@ -62,6 +76,7 @@ export class Applications extends TerraformStack {
         sha256: "0c2b4a6980e1f3d5c7b9a8d6e4f2c0b1a3d5e7f9081726354453627180f9e8d7",
       }),
       httpCredentials: { user: "applications", password: Secret.fromParameter("/applications/marathon/password") },
+      resilientApplications: false,
     });
     const metronome = new MetronomeService(this, "Metronome", {
       masters,

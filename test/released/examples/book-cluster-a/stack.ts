@@ -3,6 +3,8 @@ import { TerraformStack } from "cdktf";
 import { Construct } from "constructs";
 import {
   ClusterNetwork,
+  ClusterSecurity,
+  DefaultSetting,
   MachineImage,
   MesosAgentPool,
   MesosMasters,
@@ -32,7 +34,12 @@ export class BookClusterA extends TerraformStack {
     });
 
     // Neither CentOS 7 images nor Mesosphere's repository are public any more: both are a company's own.
-    const centos7 = { network, operatingSystem: OperatingSystem.CENTOS_7, image: MachineImage.ami("ami-0c1f3a8058fde8814") };
+    const centos7 = {
+      network,
+      operatingSystem: OperatingSystem.CENTOS_7,
+      ignoreDefaults: [DefaultSetting.ACCESS],
+      image: MachineImage.ami("ami-0c1f3a8058fde8814"),
+    };
     const repository = PackageRepository.yum({
       baseurl: "https://mirror.example.internal/mesosphere/el/7/$basearch",
       key: RepositoryKey.fromUrl("https://mirror.example.internal/mesosphere/RPM-GPG-KEY-mesosphere"),
@@ -45,10 +52,16 @@ export class BookClusterA extends TerraformStack {
       myIds: [70, 71, 72],
       packages: ZooKeeperPackages.mesosphere({ repository }),
     });
-    const masters = new MesosMasters(this, "Masters", { nodes, zooKeeper, cluster: "MesosCentOS7", packages });
+    const masters = new MesosMasters(this, "Masters", {
+      nodes,
+      zooKeeper,
+      cluster: "MesosCentOS7",
+      packages,
+      security: ClusterSecurity.open(),
+    });
 
     const agents = new NodeGroup(this, "AgentNodes", { ...centos7, members: machines(73, 79) });
-    new MesosAgentPool(this, "Agents", { nodes: agents, masters, packages });
+    new MesosAgentPool(this, "Agents", { nodes: agents, masters, packages, zoneAware: false });
   }
 }
 

@@ -2,6 +2,7 @@ import { join } from "node:path";
 import { TerraformStack } from "cdktf";
 import { Construct } from "constructs";
 import {
+  ClusterSecurity,
   ExistingHosts,
   MachineAccess,
   MesosAgentPool,
@@ -42,7 +43,13 @@ export class BookClusterB extends TerraformStack {
 
     const nodes = new ExistingHosts(this, "Nodes", { ...ubuntu, hosts: machines(92, 94) });
     const zooKeeper = new ZooKeeperEnsemble(this, "ZooKeeper", { nodes, myIds: [92, 93, 94] });
-    const masters = new MesosMasters(this, "Masters", { nodes, zooKeeper, cluster: "MesosUbuntu16", packages });
+    const masters = new MesosMasters(this, "Masters", {
+      nodes,
+      zooKeeper,
+      cluster: "MesosUbuntu16",
+      packages,
+      security: ClusterSecurity.open(),
+    });
 
     const agents = new ExistingHosts(this, "AgentNodes", { ...ubuntu, hosts: machines(95, 99) });
     new MesosAgentPool(this, "Agents", { nodes: agents, masters, packages });

@@ -9,6 +9,8 @@ import { TerraformStack } from "cdktf";
 import { Construct } from "constructs";
 import {
   ClusterNetwork,
+  ClusterSecurity,
+  DefaultSetting,
   IClusterNetwork,
   MachineImage,
   MesosAgentPool,
@@ -36,6 +38,7 @@ export class CompanyCluster extends TerraformStack {
     const kmsKeyId = new DataAwsKmsAlias(this, "key", { name: "alias/mesos" }).targetKeyArn;
     const machines = {
       operatingSystem: OperatingSystem.DEBIAN_12,
+      ignoreDefaults: [DefaultSetting.ACCESS],
       image: MachineImage.lookup({ owner: "136693071363", name: "debian-12-amd64-*" }),
       instanceProfileName: "mesos-machines",
       rootVolumeKmsKeyId: kmsKeyId,
@@ -66,6 +69,7 @@ export class CompanyCluster extends TerraformStack {
       workDirVolume: { kmsKeyId },
       operatorCidrs,
       securityGroupId: this.companyGroup("mesos-masters"),
+      security: ClusterSecurity.open(),
     });
     new MesosAgentPool(this, "Agents", {
       masters,
@@ -75,6 +79,7 @@ export class CompanyCluster extends TerraformStack {
       size: 4,
       ...machines,
       hostnamePrefix: "mesos-agent",
+      zoneAware: false,
     });
   }
 

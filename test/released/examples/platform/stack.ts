@@ -5,6 +5,7 @@ import { TerraformStack } from "cdktf";
 import { Construct } from "constructs";
 import {
   ClusterNetwork,
+  ClusterSecurity,
   Duration,
   JenkinsMesos,
   MachineAccess,
@@ -73,8 +74,17 @@ export class Platform extends TerraformStack {
         credentials: [credential("operators"), credential("metrics")],
       },
       operatorCidrs,
+      security: ClusterSecurity.open(),
     });
-    new MesosAgentPool(this, "Agents", { masters, access, size: 6, batchSize: 2, instanceType: "m6i.2xlarge", operatorCidrs });
+    new MesosAgentPool(this, "Agents", {
+      masters,
+      access,
+      size: 6,
+      batchSize: 2,
+      instanceType: "m6i.2xlarge",
+      operatorCidrs,
+      zoneAware: false,
+    });
 
     const nativeJavaLibrary = NativeJavaLibrary.archive({
       url: "https://files.example.internal/libmesos-bundle-1.11.0.tar.gz",
@@ -95,8 +105,9 @@ export class Platform extends TerraformStack {
       zkAuthentication: { username: "marathon", password: secret("zookeeper/marathon") },
       tls: certificate("marathon"),
       httpCredentials: { user: "platform", password },
-      options: { taskLaunchTimeout: Duration.minutes(10), disableHttp: true },
+      options: { taskLaunchTimeout: Duration.minutes(10), disableHttp: true, mesosRole: "*" },
       operatorCidrs,
+      resilientApplications: false,
     });
     const metronome = new MetronomeService(this, "Metronome", {
       masters,
@@ -121,6 +132,7 @@ export class Platform extends TerraformStack {
       https: { ...certificate("traefik"), redirectHttp: true },
       clientCidrs: ["10.20.0.0/16"],
       operatorCidrs,
+      binary: { version: "1.7.33" },
     });
     new JenkinsMesos(this, "Jenkins", {
       masters,

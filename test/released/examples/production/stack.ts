@@ -3,6 +3,8 @@ import { TerraformStack } from "cdktf";
 import { Construct } from "constructs";
 import {
   ClusterNetwork,
+  ClusterSecurity,
+  DefaultSetting,
   MesosAgentPool,
   MesosMasters,
   MesosResource,
@@ -27,13 +29,20 @@ export class ProductionCluster extends TerraformStack {
     });
     const operatorCidrs = ["10.20.0.0/16"];
 
-    const zooKeeper = new ZooKeeperEnsemble(this, "ZooKeeper", { network, hostnamePrefix: "zk", heapSize: Size.gibibytes(1) });
+    const zooKeeper = new ZooKeeperEnsemble(this, "ZooKeeper", {
+      network,
+      hostnamePrefix: "zk",
+      heapSize: Size.gibibytes(1),
+      ignoreDefaults: [DefaultSetting.ACCESS],
+    });
     const masters = new MesosMasters(this, "Masters", {
       zooKeeper,
       cluster: "production",
       hostnamePrefix: "master",
       instanceType: "m6i.large",
       operatorCidrs,
+      security: ClusterSecurity.open(),
+      ignoreDefaults: [DefaultSetting.ACCESS],
     });
 
     new MesosAgentPool(this, "WebAgents", {
@@ -50,6 +59,8 @@ export class ProductionCluster extends TerraformStack {
       ]),
       workDirVolume: { size: Size.gibibytes(100) },
       operatorCidrs,
+      ignoreDefaults: [DefaultSetting.ACCESS],
+      zoneAware: false,
     });
     new MesosAgentPool(this, "BatchAgents", {
       masters,
@@ -59,6 +70,8 @@ export class ProductionCluster extends TerraformStack {
       attributes: { rack: "batch" },
       resources: MesosResources.parse("cpus(batch):8;mem(batch):14336;ports(batch):[31000-32000]"),
       operatorCidrs,
+      ignoreDefaults: [DefaultSetting.ACCESS],
+      zoneAware: false,
     });
   }
 }

@@ -15,10 +15,8 @@ export function printedCode(text: string): Record<string, string[]> {
 /** Runs the printed code, as if a user had pasted it. */
 export function printedProperties(text: string): Added {
   const masters = new mesos.MesosCluster(newStack(), "Cluster", { name: "prod", trial: true }).masters;
-  const evaluate = (line: string) =>
-    compileFunction(`return {${line}\n}`, ["Duration", "JenkinsMesos", "cluster"])(mesos.Duration, mesos.JenkinsMesos, {
-      masters,
-    });
+  const names = { ...mesos, cluster: { masters } };
+  const evaluate = (line: string) => compileFunction(`return {${line}\n}`, Object.keys(names))(...Object.values(names));
   return Object.fromEntries(
     Object.entries(printedCode(text)).map(([path, lines]) => [path, Object.assign({}, ...lines.map(evaluate))]),
   );

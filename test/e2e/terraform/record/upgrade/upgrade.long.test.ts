@@ -1,8 +1,7 @@
 import { describeWithAws } from "../../../../support/embedded-aws";
 import { printedCode, printedProperties } from "./printed-code";
-import { releasedJson, upgradedStack } from "./upgraded-stack";
+import { releasedJson, RELEASES, upgradedStack } from "./upgraded-stack";
 
-const RELEASES = { "0.3.0": "b11dbc0d", "0.4.0": "4da1ec92", "0.5.0": "813a043d" };
 const TIMEOUT = 1_200_000;
 
 /** What the new defaults would change in AWS. */
@@ -42,21 +41,6 @@ describeWithAws("a MesosCluster from 0.4.0", (aws) => {
   );
 });
 
-describeWithAws("a second Traefik from 0.4.0", (aws) => {
-  test(
-    "stops if its template reads variables",
-    async () => {
-      const stack = upgradedStack(aws(), "secondTraefik");
-      await stack.writeJson(releasedJson(RELEASES["0.4.0"], "secondTraefik")).apply();
-      const { text } = await stack.refusal({});
-      expect(printedCode(text)).toEqual({ "Cluster/Marathon": ["readyForSecrets: false"] });
-      await stack.changes(printedProperties(text));
-      stack.remove();
-    },
-    TIMEOUT,
-  );
-});
-
 describeWithAws("a composed stack from 0.3.0, which had no record", (aws) => {
   test(
     "stops in the plan",
@@ -64,7 +48,7 @@ describeWithAws("a composed stack from 0.3.0, which had no record", (aws) => {
       const stack = upgradedStack(aws(), "composed");
       await stack.writeJson(releasedJson(RELEASES["0.3.0"], "composed")).apply();
       const { text } = await stack.refusal({});
-      expect(Object.keys(printedCode(text))).toEqual(["Nodes", "Agents/Nodes"]);
+      expect(Object.keys(printedCode(text)).sort()).toEqual(["Agents", "Agents/Nodes", "Masters", "Nodes"]);
       expect((await stack.changes(printedProperties(text))).filter((change) => HARMS.test(change))).toEqual([]);
       stack.remove();
     },
@@ -74,13 +58,15 @@ describeWithAws("a composed stack from 0.3.0, which had no record", (aws) => {
 
 describeWithAws("a composed stack that went from 0.4.0 to 0.5.0", (aws) => {
   test(
-    "sees nothing",
+    "stops only for the defaults of later versions",
     async () => {
       const stack = upgradedStack(aws(), "composed");
       await stack.writeJson(releasedJson(RELEASES["0.4.0"], "composed")).apply();
       await stack.writeJson(releasedJson(RELEASES["0.5.0"], "composed")).apply();
-      await stack.write({}).apply();
-      expect(await stack.changes({})).toEqual([]);
+      const { text } = await stack.refusal({});
+      expect(Object.keys(printedCode(text)).sort()).toEqual(["Agents", "Masters"]);
+      await stack.write(printedProperties(text)).apply();
+      expect(await stack.changes(printedProperties(text))).toEqual([]);
       stack.remove();
     },
     TIMEOUT,

@@ -11,6 +11,11 @@ import { Added, PROGRAMS } from "./programs";
 
 type Name = keyof typeof PROGRAMS;
 
+export const RELEASES = { "0.3.0": "b11dbc0d", "0.4.0": "4da1ec92", "0.5.0": "813a043d", "0.6.0": "36d78a36" };
+
+/** The edit that synthesis demands of a program on existing hosts. */
+export const OPEN = { Masters: { security: mesos.ClusterSecurity.open() } } as unknown as Added;
+
 /** A state whose plans use today's library. */
 export function upgradedStack(aws: EmbeddedAws, name: Name): DeployedStack<Added> {
   return new DeployedStack<Added>(aws, (added) => {
