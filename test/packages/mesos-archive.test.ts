@@ -56,8 +56,8 @@ test.each([
 });
 
 test.each([
-  ["Mesosphere's", MesosPackages.mesosphere({ version: "1.11.0" }), archive(), XENIAL],
-  ["clusterd's", MesosPackages.clusterd(), archive({ clusterdRelease: "0.9.0" }), NOBLE],
+  ["Mesosphere's", MesosPackages.mesosphere({ version: "1.11.0" }), archive({ tls: true }), XENIAL],
+  ["clusterd's", MesosPackages.clusterd(), archive({ clusterdRelease: "0.9.0", tls: true }), NOBLE],
 ])("agents have the same configuration, services, and volumes as with %s packages", (_, packages, built, system) => {
   const [expected, actual] = [packages, built].map((each) => {
     const { files, services, volumes } = cluster(each, { ...system, attributes: { rack: "a" } }).machine();
