@@ -4,7 +4,7 @@ import { allWarnings, newStack, Synthesized } from "../support/cluster";
 import { stackOf } from "../support/snippets/run";
 import { Snippet, snippets } from "../support/snippets/snippets";
 
-const sample = snippets().find(({ name }) => name === "docs/composing.md, Settings for production") as Snippet;
+const sample = snippets().find(({ name }) => name === "docs/composing.md, What `MesosCluster` adds") as Snippet;
 
 /** One line for each value, so that a failure shows the differences. */
 const linesOf = (stack: TerraformStack) => JSON.stringify(Synthesized.of(stack).json, undefined, 1).split("\n");
@@ -16,7 +16,7 @@ test("the manual's sample for production has no warning", () => {
 test("the manual's sample for production is a MesosCluster with other names", () => {
   const inScope = sample.code
     .replaceAll("(stack, ", "(scope, ")
-    .replace(/^new MachineDefaults/m, 'const scope = new (require("constructs").Construct)(stack, "Cluster");\n$&');
+    .replace(/^const network/m, 'const scope = new (require("constructs").Construct)(stack, "Cluster");\n$&');
 
   const stack = newStack();
   const cluster = new MesosCluster(stack, "Cluster", {

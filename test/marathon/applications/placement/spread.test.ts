@@ -18,6 +18,6 @@ test("the manual and the examples spread the instances of an application over ag
       .map((rest) => ({ file, properties: rest.slice(0, rest.search(/\}\);$/m)) }))
       .filter(({ properties }) => /\binstances: ([2-9]|\d\d)/.test(properties)),
   );
-  expect(replicated.map(({ file }) => file)).toContain("docs/composing.md");
+  expect(replicated.map(({ file }) => file)).toContain("examples/applications/stack.ts");
   expect(replicated.filter(({ properties }) => !/MarathonConstraint\.(unique|groupBy|maxPer)\(/.test(properties))).toEqual([]);
 });
