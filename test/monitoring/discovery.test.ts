@@ -145,9 +145,9 @@ describe("services that follow the metrics", () => {
 
     expect(withTelegraf(named).sort()).toEqual(["framework-1", "node-1", "traefik-1"]);
     expect(tagsOf(named, "Framework/framework-1")).toMatchObject({ "mesos-constructs:metrics": "http:9273" });
-    expect(settings.content).toContain("[metrics.prometheus]");
+    expect(settings.content).toContain('[metrics]\nprometheus = "true"');
     expect(withTelegraf(unnamed)).toEqual(["framework-1", "node-1"]);
-    expect(JSON.stringify(Synthesized.of(unnamed).json)).not.toMatch(/mesos-constructs:cluster|metrics\.prometheus/);
+    expect(JSON.stringify(Synthesized.of(unnamed).json)).not.toMatch(/mesos-constructs:cluster|\[metrics/);
   });
 
   test("must not move the metrics of Traefik", () => {

@@ -10,7 +10,6 @@ import {
   MesosMastersProps,
   MetronomeJob,
   MetronomeService,
-  Secret,
   SynthesizedCluster,
   ZooKeeperEnsemble,
 } from "../../../lib";
