@@ -52,7 +52,7 @@ export async function sshArguments(
         `User ${JSON.stringify(host.user ?? user)}`,
         `Port ${host.port ?? SSH_PORT}`,
         `UserKnownHostsFile ${quoted(file(lines.join("")))}`,
-        // Synthesis warns about machines without known keys.
+        // Synthesis allows a machine without a known key only with `strictHostKeyChecking: false`.
         `StrictHostKeyChecking ${lines.length > 0 ? "yes" : "no"}`,
         ...(keyFile === undefined ? [] : [`IdentityFile ${quoted(keyPath(machine, keyFile))}`, "IdentitiesOnly yes"]),
       ];
