@@ -88,7 +88,8 @@ function uncompressed(expression) {
 }
 
 function onMachine(text) {
-  const filled = text.replace(/(?<!\$)\$\{[^}]*\}/g, REFERENCE);
+  // The reference for an agent's zone contains a map.
+  const filled = text.replace(/(?<!\$)\$\{(?:[^{}]|\{[^{}]*\})*\}/g, REFERENCE);
   return filled.replace(/\$\$\{/g, "${").replace(/%%\{/g, "%{");
 }
 
