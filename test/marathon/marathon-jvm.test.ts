@@ -5,9 +5,9 @@ import { archive, cluster, variablesOf, withMarathon } from "./marathons";
 const secret = Secret.fromParameter("/marathon/secret");
 const httpCredentials = { user: "admin", password: secret };
 
-/** The system properties of the JVM, the Logback file that they name, and the warnings. */
+/** The system properties of the JVM, the Logback file that they name, and the warnings. With `readyForSecrets`, every Marathon has such a file. */
 function jvmOf(props: Partial<MarathonServiceProps>) {
-  const made = withMarathon(props);
+  const made = withMarathon({ readyForSecrets: false, ...props });
   const machine = cluster(made).machine("master-1");
   const { JAVA_OPTS: options } = variablesOf(machine.file("/etc/default/marathon").content);
   const properties = Object.fromEntries([...options.matchAll(/-D(\S+)=(\S+)/g)].map(([, name, value]) => [name, value]));

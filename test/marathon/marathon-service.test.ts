@@ -26,11 +26,13 @@ describe("a Marathon", () => {
   test("of the current version reads options from environment variables", () => {
     expect(variablesOf(machine().file("/etc/default/marathon").content)).toEqual({
       JAVA_HOME: "/usr/lib/jvm/java-8-openjdk-amd64",
-      JAVA_OPTS: "-Dscala.concurrent.context.minThreads=5 -Dscala.concurrent.context.maxThreads=64 -Xms512m -Xmx512m",
+      JAVA_OPTS:
+        "-Dscala.concurrent.context.minThreads=5 -Dscala.concurrent.context.maxThreads=64 -Dlogback.configurationFile=/etc/marathon/logback.xml -Xms512m -Xmx512m",
       LIBPROCESS_IP: "10.20.0.5",
       LIBPROCESS_PORT: "9090",
       LD_LIBRARY_PATH: "/opt/libmesos/lib",
       MESOS_NATIVE_JAVA_LIBRARY: "/opt/libmesos/lib/libmesos.so",
+      MARATHON_ENABLE_FEATURES: "task_killing",
       MARATHON_FRAMEWORK_NAME: "marathon",
       MARATHON_HOSTNAME: "master-1.mesos.example.internal",
       MARATHON_HTTP_PORT: "8080",
@@ -55,6 +57,7 @@ describe("a Marathon", () => {
     const conf = files.filter(({ path }) => path.startsWith("/etc/marathon/conf/"));
     expect(Object.fromEntries(conf.map(({ path, content }) => [path.slice("/etc/marathon/conf/".length), content]))).toEqual({
       "?disable_ha": "",
+      enable_features: "task_killing\n",
       framework_name: "marathon\n",
       hostname: "master-1.mesos.example.internal\n",
       http_port: "8080\n",
@@ -250,7 +253,11 @@ describe("monitoring", () => {
   });
 
   test("sends logs to Logstash", () => {
-    expect(variables({ logstash: { host: "logstash.local", port: 5000 } }).MARATHON_LOGSTASH).toBe("udp://logstash.local:5000");
+    const logstash = { host: "logstash.local", port: 5000 };
+    expect(machine({ logstash }).file("/etc/marathon/logback.xml").content).toContain(
+      "<host>logstash.local</host><port>5000</port>",
+    );
+    expect(variables({ logstash, readyForSecrets: false }).MARATHON_LOGSTASH).toBe("udp://logstash.local:5000");
   });
 
   test.each([

@@ -5,7 +5,7 @@ import { newNetwork, newStack } from "../support/cluster";
 
 function platform({ sharesMachines = false, hasAccess = true } = {}) {
   const stack = newStack();
-  new mesos.MachineDefaults(stack, "Defaults", { access: hasAccess ? mesos.MachineAccess.systemsManager() : undefined });
+  new mesos.MachineDefaults(stack, "Defaults", { ignoreDefaults: hasAccess ? [] : [mesos.DefaultSetting.ACCESS] });
   const zooKeeper = new mesos.ZooKeeperEnsemble(stack, "ZooKeeper", { network: newNetwork(stack) });
   const masters = new mesos.MesosMasters(stack, "Masters", { zooKeeper, nodes: sharesMachines ? zooKeeper.nodes : undefined });
   const agents = new mesos.MesosAgentPool(stack, "Agents", { masters, size: 1 });

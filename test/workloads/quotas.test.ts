@@ -2,7 +2,7 @@ import { EcrRepository } from "@cdktf/provider-aws/lib/ecr-repository";
 import { SecretsmanagerSecret } from "@cdktf/provider-aws/lib/secretsmanager-secret";
 import { SecurityGroup } from "@cdktf/provider-aws/lib/security-group";
 import { TerraformStack, TerraformVariable } from "cdktf";
-import { MarathonNetwork, Port, Secret } from "../../lib";
+import { DefaultSetting, MarathonNetwork, Port, Secret } from "../../lib";
 import { Synthesized, warningsWithId } from "../support/cluster";
 import { needsCluster } from "./needs-cluster";
 
@@ -57,7 +57,7 @@ describe("the size of a role's policies", () => {
 
   test("is exact for the stack's repositories", () => {
     const { stack, addPool, addApplication } = needsCluster();
-    addPool("Agents");
+    addPool("Agents", { ignoreDefaults: [DefaultSetting.ACCESS] });
     times(36, (index) => {
       const { repositoryUrl } = new EcrRepository(stack, `r${index}`, { name: `${"a".repeat(230)}${index}` });
       addApplication(`App${index}`, { cpus: 0.01, container: { docker: { image: `${repositoryUrl}:1` } } });

@@ -167,7 +167,7 @@ export interface MarathonOptions {
    *
    * Option `--disable_http`.
    *
-   * @default - true with `tls`, except on adopted hosts
+   * @default - Marathon decides: false; the library sets true with `tls`, except on adopted hosts
    */
   readonly disableHttp?: boolean;
 
@@ -191,7 +191,7 @@ export interface MarathonOptions {
    *
    * Option `--enable_features`.
    *
-   * @default - `task_killing`, which the library also adds to your list, except on adopted hosts
+   * @default - Marathon decides: none; the library always adds `task_killing`, except on adopted hosts
    */
   readonly enableFeatures?: string[];
 
@@ -886,7 +886,7 @@ export interface MarathonOptions {
    *
    * Option `--mesos_role`.
    *
-   * @default - `marathon` if Marathon has a principal, except on adopted hosts. Otherwise, Marathon decides: *
+   * @default - Marathon decides: *; none before 1.9. The library sets `marathon` if Marathon has a principal, except on adopted hosts
    */
   readonly mesosRole?: string;
 

@@ -46,7 +46,7 @@ export function validatePlacement(
       unknownUser(agents, requirements),
     ];
     const errors = [
-      mismatch && (onlyDedicatedPools(masters, requirements) ?? mismatch),
+      mismatch && (onlyDedicatedPools(masters, requirements) ?? onlyShortLivedDisks(masters, requirements) ?? mismatch),
       volumes.error ?? volumesOnInstanceStore(agents, masters, requirements),
       refusedUser(masters, `user of ${requirements.subject}`, requirements.user, principal),
     ];
@@ -61,6 +61,18 @@ function onlyDedicatedPools(masters: IMesosMasters, requirements: AgentRequireme
   const fitting = poolsFor(masters, { ...requirements, ignoresDedication: true });
   return avoidsDedicatedPools(requirements) && fitting.length > 0 && fitting.every(isDedicated)
     ? matchAgents(fitting, requirements).mismatch
+    : undefined;
+}
+
+/** Otherwise, the error would name a constraint that the library has added to keep persistent volumes off such agents. */
+function onlyShortLivedDisks(masters: IMesosMasters, requirements: AgentRequirements): ErrorDetails | undefined {
+  const constraints = requirements.constraints?.filter(({ _field, _operator, _value }) => {
+    return _operator !== "UNLIKE" || (_field !== STORE_ATTRIBUTE && _value !== ANY_EC2_NAME);
+  });
+  const relaxed = { ...requirements, constraints };
+  const { agents, mismatch } = matchAgents(masters._pools.all, relaxed);
+  return mismatch === undefined && agents.length > 0 && matchAgents(masters._pools.all, requirements).mismatch !== undefined
+    ? (volumesOnScaling(agents, masters, relaxed).error ?? volumesOnInstanceStore(agents, masters, relaxed))
     : undefined;
 }
 

@@ -196,7 +196,7 @@ describe("rejects values that Marathon would refuse or ignore", () => {
     [{ portDefinitions: [{ name: "a" }, { name: "a" }] }, 'names of ports .* must be unique, got "a"'],
     [{ portDefinitions: [{ name: "HTTP" }] }, "portDefinitions.name .* lowercase letters"],
     [{ networks: [bridge()], portDefinitions: [{}] }, "portDefinitions and requirePorts .* require the network of the machine"],
-    [{ container: { ...docker, portMappings: [{}] } }, "container.portMappings .* require a bridge"],
+    [{ networks: [host()], container: { ...docker, portMappings: [{}] } }, "container.portMappings .* require a bridge"],
     [{ networks: [host(), container("a")] }, "networks .* must all be MarathonNetwork.container"],
     [{ networks: [container("a"), container("b")], container: docker }, "networks .* one network in the Docker engine"],
     [{ networks: [container("a")], container: { portMappings: [{ networkNames: ["b"] }] } }, 'networkNames .* got "b"'],

@@ -55,7 +55,11 @@ describe("addresses", () => {
     const { stack, marathon } = marathonWithAccess();
     const { stringValue } = new TerraformVariable(stack, "host", { sensitive: true });
     new TraefikDiscovery(stack, "Traefik", { marathon, domain: "marathon" });
-    new MarathonApplication(stack, "Web", { marathon, ...WEB, labels: { "traefik.frontend.rule": `Host:${stringValue}` } });
+    new MarathonApplication(stack, "Web", {
+      marathon,
+      ...WEB,
+      labels: { "traefik.http.routers.web.rule": `Host(\`${stringValue}\`)` },
+    });
     const { application_urls: all } = JSON.parse(Testing.synth(stack)).output;
     expect(all).toEqual({ sensitive: true, value: { "/web/server": ["http://${var.host}"] } });
   });

@@ -49,10 +49,12 @@ describe("routesById", () => {
   });
 
   test("is the answer to every attempt to set routes", () => {
-    const { warnings } = findings(withTraefik().fromFile("Db", { ...DB, routes: [] }, { routes: [] } as object));
-    expect(warnings).toContain("if it speaks HTTP. For a file, set routes in the option routesById");
+    const { warnings } = findings(withTraefik().fromFile("Db", { ...DB, routes: [] }));
     expect(warnings).toContain("move it from the file to the option routesById");
-    expect(warnings).toContain("did you mean options.routesById?");
+    expect(() => withTraefik().fromFile("Db", DB, { routes: [] } as object)).toThrow("did you mean options.routesById?");
+
+    const advice = inJsonWords({ what: "it has no route", fix: "set routes" }, "application");
+    expect(advice.fix).toContain("For a file, set routes in the option routesById");
   });
 });
 

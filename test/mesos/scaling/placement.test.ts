@@ -96,6 +96,7 @@ describe("persistent volumes", () => {
 
   test("avoid the pools with scaling by default", () => {
     expect(findings(withApplication(MIXED, VOLUME), "App")).toEqual([]);
+    expect(findings(withApplication(ONLY, VOLUME), "App")).toEqual(expected("^error: .* cannot be in test/Workers, because AWS"));
   });
 
   test("have the same fix if the zones are known only after apply", () => {
