@@ -196,8 +196,10 @@ function describeCluster(): void {
         `runuser -u traefik -- curl -s --path-as-is -w '%{http_code}' --cacert ${environment.SSL_CERT_FILE} -u ${user}:${password} ${options} '${endpoint}${path}'`,
       );
     const code = async (path: string, options = "") => Number(await curl(path, `-o /dev/null ${options}`));
-    await eventually(60, async () => expect(await curl("/v2/apps?embed=apps.tasks")).toBe("/v2/apps?embed=apps.tasks 200"));
-    expect(await curl("/v2/info/../apps")).toBe("/v2/apps 200");
+    const withoutVariables = (path: string) => `{"path": "${path}"}200`;
+    const query = "/v2/apps?embed=apps.tasks";
+    await eventually(60, async () => expect(await curl(query)).toBe(withoutVariables(query)));
+    expect(await curl("/v2/info/../apps")).toBe(withoutVariables("/v2/apps"));
     expect(await Promise.all(["POST", "PUT", "DELETE", "PATCH"].map((method) => code("/v2/apps", `-X ${method}`)))).toEqual([
       403, 403, 403, 403,
     ]);
@@ -209,7 +211,7 @@ function describeCluster(): void {
 
   observe("removes and adds the proxy and the authorities in updates", async () => {
     const [volume] = /vol[0-9a-f]{8,}/.exec(agent.userData) as RegExpExecArray;
-    const facts: Record<string, string> = { hostname: agent.hostname, private_ip: agent.privateIp };
+    const facts: Record<string, string> = { hostname: agent.hostname, private_ip: agent.privateIp, zone: "eu-west-1a" };
     const update = (defaults: MachineDefaultsProps) => {
       const { nodes } = stackWith(defaults).node.findChild("Agents") as MesosAgentPool;
       const script = fillPlaceholders(nodes._machines.builders[0].script().text, (name) => facts[name] ?? volume);

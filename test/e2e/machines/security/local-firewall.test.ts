@@ -50,7 +50,13 @@ function newCluster(vendor: VendorRepository, isEnforced: boolean) {
   for (const name of ["first", "second"]) {
     masters.nodes._machines.add({ role: { name, configure: () => metadataFirewall(OS) }, volumes: [], connectsTo: [] });
   }
-  new MesosAgentPool(stack, "Agent", { masters, packages, operatingSystem: OS, image: MachineImage.ami("ami-1") });
+  new MesosAgentPool(stack, "Agent", {
+    masters,
+    packages,
+    zoneAware: false,
+    operatingSystem: OS,
+    image: MachineImage.ami("ami-1"),
+  });
   return stack;
 }
 
