@@ -95,7 +95,7 @@ describeWithAws("the early check of a first deployment", (aws) => {
 
     project.aws(...QUOTA, "--desired-value", "2");
     await terraform.run("plan", "-out=plan");
-    expect(await terraform.run("apply", "plan")).toContain("the early check of mesos found no fault in its 5 checks");
+    expect(await terraform.run("apply", "plan")).toContain("the early check of mesos found no fault in its 6 checks");
     expect(await billed()).toEqual(expect.arrayContaining(["aws_instance", "aws_ebs_volume", "aws_nat_gateway"]));
     expect(await terraform.plannedChanges()).toEqual([]);
   });
