@@ -26,7 +26,7 @@ function behindBothProxies(version: string): void {
     http = await freePorts(4);
     internet = http + 2;
     const props = {
-      ...(isPublic && { publicHttps: PUBLIC_HTTPS }),
+      ...(isPublic ? { publicHttps: PUBLIC_HTTPS } : { binary: { version } }),
       httpPort: http,
       apiPort: http + 1,
       respectReadinessChecks: true,
@@ -36,7 +36,7 @@ function behindBothProxies(version: string): void {
     const machine = SynthesizedCluster.fromStack(stack).machine("traefik-1");
     proxy = await startProxy(await cluster.marathon());
     await cluster.install(Object.fromEntries(machine.files.map(({ path, content }) => [path, content])), {
-      "master-1.mesos.example.internal:8080": `127.0.0.1:${proxy.port}`,
+      "master-1.mesos.example.internal:8444": `127.0.0.1:${proxy.port}`,
     });
     ["traefik", ...(isPublic ? ["traefik-public"] : [])].map((name) =>
       cluster.start(machine.file(`/usr/local/lib/systemd/system/${name}.service`).content),
@@ -132,7 +132,7 @@ describeUnless(missingForTraefik(), "the real Traefik 2.11 after a cold start", 
     cluster.hasLeader = false;
     cluster.applications = [{ id: "/web", labels: definitionAt(stack).labels, ports: [await cluster.task("web")] }];
     await cluster.install(Object.fromEntries(machine.files.map(({ path, content }) => [path, content])), {
-      "master-1.mesos.example.internal:8080": `127.0.0.1:${await cluster.marathon()}`,
+      "master-1.mesos.example.internal:8444": `127.0.0.1:${await cluster.marathon()}`,
     });
     for (const name of ["traefik", "traefik-public"]) {
       cluster.start(machine.file(`/usr/local/lib/systemd/system/${name}.service`).content);

@@ -54,7 +54,7 @@ describeUnless(missingForTraefik(), "a TCP route of the real Traefik 2.11", () =
     runOn(tasks[0]);
     const { files } = SynthesizedCluster.fromStack(stack).machine("traefik-1");
     const contents = Object.fromEntries(files.map(({ path, content }) => [path, content]));
-    await cluster.install(contents, { "master-1.mesos.example.internal:8080": `127.0.0.1:${await cluster.marathon()}` });
+    await cluster.install(contents, { "master-1.mesos.example.internal:8444": `127.0.0.1:${await cluster.marathon()}` });
     cluster.start(contents["/usr/local/lib/systemd/system/traefik.service"]);
   });
   afterAll(async () => {

@@ -64,7 +64,7 @@ describeUnless(missingForTraefik(), "the real Traefik", () => {
       }
       const machine = SynthesizedCluster.fromStack(stack).machine("traefik-1");
       await cluster.install(Object.fromEntries(machine.files.map(({ path, content }) => [path, content])), {
-        "master-1.mesos.example.internal:8080": `127.0.0.1:${await cluster.marathon()}`,
+        "master-1.mesos.example.internal:8444": `127.0.0.1:${await cluster.marathon()}`,
         // The load balancer is in the first public subnet.
         "10.20.128.0/20": "127.0.0.2/32",
       });

@@ -235,7 +235,7 @@ describeUnless(missingForTraefik(), "the real Traefik 2.11", () => {
 
     const machine = SynthesizedCluster.fromStack(stack).machine("traefik-1");
     await cluster.install(Object.fromEntries(machine.files.map(({ path, content }) => [path, content])), {
-      "master-1.mesos.example.internal:8080": `127.0.0.1:${await cluster.marathon()}`,
+      "master-1.mesos.example.internal:8444": `127.0.0.1:${await cluster.marathon()}`,
     });
     ["traefik", "traefik-public"].forEach((unit) =>
       cluster.start(machine.file(`/usr/local/lib/systemd/system/${unit}.service`).content),
