@@ -57,9 +57,11 @@ export function applicationProps(
   { overrideHostAndPort = true, ...options }: ClusterApplicationOptions,
 ): Omit<MarathonApplicationProps, "marathon"> {
   const settings = expandShortForms(path, options);
-  const listens = overrideHostAndPort && !classify(settings).isDatabase;
+  const { isDatabase, canRunTwice } = classify(settings);
+  const listens = overrideHostAndPort && !isDatabase;
   const variables = listens ? listeningVariables(settings, servingPortIndex(settings)) : {};
 
   const env = Object.keys(variables).length === 0 ? options.env : { ...variables, ...options.env };
-  return { id: `/${name}`, ...TASK_RESOURCES, ...options, env };
+  // Like the other sizes, the number of instances is always in the definition.
+  return { id: `/${name}`, instances: canRunTwice ? undefined : 1, ...TASK_RESOURCES, ...options, env };
 }

@@ -11,14 +11,14 @@ export interface ApplicationKind {
   readonly isDatabase: boolean;
   /** Whether it mounts nothing. Any volume could hold data, which a second instance or a newer image could damage. */
   readonly isStateless: boolean;
-  /** Whether it answers HTTP requests. A second instance of a worker could do its work twice. */
-  readonly speaksHttp: boolean;
+  /** Whether it is stateless, and answers HTTP requests. A second instance of a worker could do its work twice. */
+  readonly canRunTwice: boolean;
   /** Whether it listens on a port. Workers get a port too, so only signs of a server count. */
   readonly isServer: boolean;
 }
 
 export function classify(settings: MarathonApplicationSettings): ApplicationKind {
-  const { routes = [], healthChecks = [], container, cmd = "" } = settings;
+  const { routes = [], healthChecks = [], container, cmd = "", labels } = settings;
   const isServer =
     routes.length > 0 ||
     container?.portMappings !== undefined ||
@@ -28,12 +28,14 @@ export function classify(settings: MarathonApplicationSettings): ApplicationKind
   const hasHttpRoute = routes.some(({ tcpPort }) => tcpPort === undefined);
   const refusesHttp = settings.routes !== undefined && !hasHttpRoute;
   const data = dataOf(settings, isServer && refusesHttp);
+  const isStateless = (container?.volumes ?? []).length === 0;
+  const speaksHttp = hasHttpRoute || healthChecks.some(isHttpCheck);
 
   return {
     data,
     isDatabase: data !== undefined && (settings.routes === undefined ? !wantsDefaultRoute(settings) : refusesHttp),
-    isStateless: (container?.volumes ?? []).length === 0,
-    speaksHttp: hasHttpRoute || healthChecks.some(isHttpCheck),
+    isStateless,
+    canRunTwice: isStateless && speaksHttp && labels?.MARATHON_SINGLE_INSTANCE_APP !== "true",
     isServer,
   };
 }

@@ -97,14 +97,10 @@ function withBetterValues(options: ApplicationOptions, kind: ApplicationKind): A
   const pulls = docker !== undefined && kind.isStateless && isLatest(docker.image);
   return {
     ...options,
-    instances: options.instances ?? (canRunTwice(options, kind) ? 2 : undefined),
+    instances: options.instances ?? (kind.canRunTwice ? 2 : undefined),
     container: pulls ? { ...container, docker: { ...docker, forcePullImage: docker.forcePullImage ?? true } } : container,
     healthChecks: healthChecks?.map((check) => (kind.isDatabase && check.path === undefined ? check : withCheckTimes(check))),
   };
-}
-
-export function canRunTwice({ labels }: MarathonApplicationOptions, { isStateless, speaksHttp }: ApplicationKind): boolean {
-  return isStateless && speaksHttp && labels?.MARATHON_SINGLE_INSTANCE_APP !== "true";
 }
 
 /**

@@ -22,7 +22,7 @@ import { dataWarnings } from "../volumes/data-warnings";
 import { comparison } from "./application-catalogue";
 import { ApplicationModel } from "./application-model";
 import { autoscalerWarning } from "./autoscaler-warning";
-import { canRunTwice, CompletedApplication, namesNoNetwork } from "./complete-application";
+import { CompletedApplication, namesNoNetwork } from "./complete-application";
 import { definitionInput, DefinitionKind, inOrderOfIds, NOUNS } from "./definition-input";
 import { hasForeignFirewall } from "./foreign-firewall";
 import { checkWorkload, requirementsWithRoles } from "./placement/workload-checks";
@@ -297,7 +297,7 @@ function guardDefaults(scope: Construct, marathon: IMarathonService, api: Marath
     given,
     options,
     isFromFile: FROM_FILE in given,
-    canRunTwice: canRunTwice(given, kind),
+    canRunTwice: kind.canRunTwice,
     leavesHostNetwork: api.isHardened === true && namesNoNetwork(given) && (given.container?.portMappings ?? []).length === 0,
   });
 }
