@@ -12,6 +12,7 @@ import {
   ClusterSecurity,
   DockerEngine,
   JenkinsMesos,
+  JenkinsTls,
   MachineAccess,
   MachineDefaults,
   MarathonService,
@@ -55,7 +56,7 @@ function largestStack(isClosed: boolean) {
   new MachineDefaults(stack, "Defaults", { access: MachineAccess.systemsManager(), ...COMPANY });
   const nodes = new NodeGroup(stack, "Nodes", { network: newNetwork(stack), size: 1, instanceType: "m6i.4xlarge" });
   const zooKeeper = new ZooKeeperEnsemble(stack, "ZooKeeper", { nodes });
-  const security = isClosed ? ClusterSecurity.closed({ parameters: "/p" }) : undefined;
+  const security = isClosed ? ClusterSecurity.closed({ parameters: "/p" }) : ClusterSecurity.open();
   const masters = new MesosMasters(stack, "Masters", { nodes, zooKeeper, security });
   const nativeJavaLibrary = NativeJavaLibrary.archive({ url: "https://example.com/libmesos.tgz", sha256: sha256("") });
   const docker = DockerEngine.vendor();
@@ -71,6 +72,7 @@ function largestStack(isClosed: boolean) {
     httpPort: 8180,
     ...(isClosed && {
       nativeJavaLibrary,
+      tls: JenkinsTls.none(),
       plugins: ["mesos", "credentials", "metrics"].map((name) => ({ name, version: "1.0.0", sha256: sha256(name) })),
     }),
     administrator: { password: Secret.fromParameter("/jenkins") },
