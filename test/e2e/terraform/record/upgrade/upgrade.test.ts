@@ -5,7 +5,7 @@ import { describeWithAws } from "../../../../support/embedded-aws";
 import { DeployedStack } from "../deployed-stack";
 import { printedCode, printedProperties } from "./printed-code";
 import { Added } from "./programs";
-import { upgradedStack } from "./upgraded-stack";
+import { OPEN, upgradedStack } from "./upgraded-stack";
 
 // upgrade.long.test.ts deploys with the released versions themselves.
 describeWithAws("a stack that leans on a default that 0.5.0 changed", (aws) => {
@@ -17,7 +17,7 @@ describeWithAws("a stack that leans on a default that 0.5.0 changed", (aws) => {
 
   /** Deploys the stack without what later versions have added. */
   async function deployAs(version: "0.4.0" | "0.5.0") {
-    const text = readFileSync(join(stack.write({}).directory, "cdk.tf.json"), "utf8");
+    const text = readFileSync(join(stack.write(OPEN).directory, "cdk.tf.json"), "utf8");
     const json = JSON.parse(text, (key, value) => (key === SYSTEM_TAG || value === "guarded" ? undefined : value));
     const later = version === "0.4.0" ? /_record_(upgrade|platform)/ : /_record_upgrade/;
     const blocks = Object.entries(json.resource.terraform_data);
@@ -26,29 +26,29 @@ describeWithAws("a stack that leans on a default that 0.5.0 changed", (aws) => {
   }
 
   test("passes its first plan", async () => {
-    await stack.changes({});
+    await stack.changes(OPEN);
   });
 
   test("stops after 0.4.0, and passes with the printed properties or the consent", async () => {
     await deployAs("0.4.0");
-    const { text, consent } = await stack.refusal({});
+    const { text, consent } = await stack.refusal(OPEN);
     expect(printedCode(text)).toEqual({
       Nodes: ["retention: Duration.days(7) // in backup"],
       "Agents/Nodes": ["httpPutResponseHopLimit: 1"],
     });
-    await stack.changes(printedProperties(text));
-    await stack.changes({}, consent);
-    await stack.write({}).run("plan", "-destroy", "-refresh=false");
+    await stack.changes({ ...printedProperties(text), ...OPEN });
+    await stack.changes(OPEN, consent);
+    await stack.write(OPEN).run("plan", "-destroy", "-refresh=false");
   });
 
   test("passes after 0.5.0, although its instances are older", async () => {
     await deployAs("0.5.0");
-    await stack.changes({});
+    await stack.changes(OPEN);
   });
 
   test("stops only once", async () => {
     await deployAs("0.4.0");
-    await stack.write({}, ["test/Nodes/new-defaults", "test/Agents/Nodes/new-defaults"]).apply("-refresh=false");
-    expect(await stack.changes({})).toEqual([]);
+    await stack.write(OPEN, ["test/Nodes/new-defaults", "test/Agents/Nodes/new-defaults"]).apply("-refresh=false");
+    expect(await stack.changes(OPEN)).toEqual([]);
   });
 });
