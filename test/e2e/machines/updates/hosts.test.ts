@@ -1,23 +1,6 @@
 import { writeFileSync } from "fs";
 import { join } from "path";
-import { TerraformStack } from "cdktf";
-import {
-  ClusterSecurity,
-  Duration,
-  ExistingHost,
-  ExistingHosts,
-  MachineAccess,
-  MesosAgentPool,
-  MesosMasters,
-  MesosPackages,
-  MesosResources,
-  MesosRoleWeight,
-  OperatingSystem,
-  Size,
-  SshAccessOptions,
-  ZooKeeperEnsemble,
-} from "../../../../lib";
-import { NullResource } from "../../../../lib/core/null-provider";
+import { Duration, ExistingHost, MachineAccess, SshAccessOptions } from "../../../../lib";
 import { eventually } from "../../../support/eventually";
 import { newKeyPair } from "../../../support/keys/ssh-keys";
 import {
@@ -31,22 +14,17 @@ import {
 } from "../../../support/machine";
 import { run } from "../../../support/machine/process";
 import { Project } from "../../../support/projects/project";
-import { emptyStack, infos } from "../../../support/stacks/hosts";
+import { infos } from "../../../support/stacks/hosts";
 import { Terraform } from "../../../support/terraform/terraform";
 import { temporaryFolder } from "../../../support/tools";
 import { Cluster } from "../cluster";
 import { printFigure } from "../figures";
 import { hostKey } from "../running-cluster";
-import { mirror } from "../software/mirror";
 import { stoppedSince } from "../starts";
 import { writeToZooKeeper } from "../watchers";
+import { AGENTS, FOURTH, MASTERS, Settings, stackOf } from "./hosts-stack";
 import { plainVpc } from "./plain-vpc";
 
-const hosts = (...numbers: readonly number[]) => numbers.map((n) => ({ hostname: `plain-${n}`, address: `10.20.0.${n}` }));
-const MASTERS = hosts(11, 12, 13);
-const AGENTS = hosts(14);
-/** One that joins later. */
-const FOURTH = hosts(15);
 /** No Mesos of 1.11 takes its place. */
 const OLD_VERSION = "0.28.3-0.1";
 const names = (some: readonly ExistingHost[]) => some.map(({ hostname }) => hostname);
@@ -55,50 +33,6 @@ const MEMBERS = {
   masters: names(MASTERS),
   agents: Object.fromEntries(names(AGENTS).map((name) => [name, {}])),
 };
-
-interface Settings {
-  readonly access: MachineAccess;
-  readonly offerTimeout?: Duration;
-  /** Of the agent. */
-  readonly gracePeriod?: Duration;
-  /** ZooKeeper and masters. */
-  readonly voters?: readonly ExistingHost[];
-  /** Those of them without a vote in ZooKeeper. */
-  readonly leaving?: string[];
-  readonly quorum?: number;
-  /** Of the role services. */
-  readonly weight?: number;
-}
-
-/** ZooKeeper and masters on plain machines, an agent on another, and what somebody makes when ensemble and masters are ready. */
-function stackOf(vendor: VendorRepository, settings: Settings): TerraformStack {
-  const { access, offerTimeout, gracePeriod, voters = MASTERS, leaving = [], quorum, weight } = settings;
-  const stack = emptyStack();
-  const packages = MesosPackages.clusterd({ repository: mirror(vendor) });
-  const plain = { operatingSystem: OperatingSystem.DEBIAN_12, domainName: "example.internal", access };
-  const nodes = new ExistingHosts(stack, "Nodes", { ...plain, hosts: [...voters] });
-  const allowEvenSize = (voters.length - leaving.length) % 2 === 0;
-  const heapSize = Size.mebibytes(256);
-  const zooKeeper = new ZooKeeperEnsemble(stack, "ZooKeeper", { nodes, heapSize, allowEvenSize, leaving });
-  const masters = new MesosMasters(stack, "Masters", {
-    nodes,
-    zooKeeper,
-    packages,
-    quorum,
-    flags: { offerTimeout },
-    security: ClusterSecurity.open(),
-  });
-  const agents = new ExistingHosts(stack, "AgentNodes", { ...plain, hosts: AGENTS });
-  const resources = MesosResources.parse("cpus:2;mem:1024;disk:2048;ports:[31000-31099]");
-  const flags = { executorShutdownGracePeriod: gracePeriod };
-  new MesosAgentPool(stack, "Agents", { masters, nodes: agents, packages, resources, flags });
-  new NullResource(stack, "AfterZooKeeper", { dependsOn: [zooKeeper.ready] });
-  new NullResource(stack, "AfterMasters", { dependsOn: [masters.ready] });
-  if (weight !== undefined) {
-    new MesosRoleWeight(stack, "Weight", { masters, role: "services", weight });
-  }
-  return stack;
-}
 
 /** What the voters of a change to four are, with the quorum that is there before. */
 const FOUR = { voters: [...MASTERS, ...FOURTH], quorum: 3 };
