@@ -6,8 +6,15 @@ import { Snippet, snippets } from "../support/snippets/snippets";
 
 const sample = snippets().find(({ name }) => name === "docs/composing.md, What `MesosCluster` adds") as Snippet;
 
+/** Only the guard for upgrades differs, because a composed cluster had different defaults in earlier versions. */
+function jsonOf(stack: TerraformStack): object {
+  const { json } = Synthesized.of(stack);
+  delete json.resource.terraform_data.mesos_constructs_record_old_defaults.lifecycle;
+  return json;
+}
+
 /** One line for each value, so that a failure shows the differences. */
-const linesOf = (stack: TerraformStack) => JSON.stringify(Synthesized.of(stack).json, undefined, 1).split("\n");
+const linesOf = (stack: TerraformStack) => JSON.stringify(jsonOf(stack), undefined, 1).split("\n");
 
 test("the manual's sample for production has no warning", () => {
   expect(allWarnings(stackOf(sample))).toEqual([]);
@@ -40,5 +47,5 @@ test("the manual's sample for production is a MesosCluster with other names", ()
   const [expected, actual] = [new Set(linesOf(stack)), new Set(linesOf(composed))];
   const onlyIn = (lines: Set<string>, others: Set<string>) => [...lines].filter((line) => !others.has(line));
   expect({ missing: onlyIn(expected, actual), additional: onlyIn(actual, expected) }).toEqual({ missing: [], additional: [] });
-  expect(Synthesized.of(composed).json).toEqual(Synthesized.of(stack).json);
+  expect(jsonOf(composed)).toEqual(jsonOf(stack));
 });
