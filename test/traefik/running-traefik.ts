@@ -23,6 +23,8 @@ export interface Answer {
 export interface RunningApplication {
   readonly id: string;
   readonly labels?: Record<string, string>;
+  /** The tasks in `ports` and `stopped` pass these checks. */
+  readonly healthChecks?: readonly object[];
   readonly ports?: readonly number[];
   /** Ports of a second task, which Marathon still lists. */
   readonly stopped?: readonly number[];
@@ -61,11 +63,17 @@ export class LoopbackCluster {
         response.writeHead(200, { "content-type": "text/event-stream" }).write("\n");
         this.streams.push(response);
       } else {
-        const task = (ports: readonly number[]) => ({ id: ports.join(), state: "TASK_RUNNING", host: "127.0.0.1", ports });
+        const task = (ports: readonly number[], { healthChecks }: RunningApplication) => ({
+          id: ports.join(),
+          state: "TASK_RUNNING",
+          host: "127.0.0.1",
+          ports,
+          healthCheckResults: healthChecks?.map(() => ({ alive: true })),
+        });
         response.end(
           JSON.stringify({
             apps: this.applications.map(({ ports, stopped, ...app }) => ({
-              tasks: [ports, stopped].flatMap((each) => (each ? task(each) : [])),
+              tasks: [ports, stopped].flatMap((each) => (each ? task(each, app) : [])),
               ...app,
             })),
           }),
