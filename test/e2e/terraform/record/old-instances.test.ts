@@ -26,7 +26,8 @@ function program({ node, heapSize, agents, hosts, isOlderVersion = false }: Part
   const nodes = new mesos.NodeGroup(stack, "Node", { network, size: 1, ...machines, ...node });
   const zooKeeper = new mesos.ZooKeeperEnsemble(stack, "ZooKeeper", { nodes, heapSize });
   const masters = new mesos.MesosMasters(stack, "Masters", { nodes, zooKeeper, security: mesos.ClusterSecurity.open() });
-  const pool = new mesos.MesosAgentPool(stack, "Agents", { masters, size: 2, ...machines, ...agents });
+  // Agents of older versions have no zone, and a plan would stop before it adds one.
+  const pool = new mesos.MesosAgentPool(stack, "Agents", { masters, size: 2, zoneAware: false, ...machines, ...agents });
   new mesos.ExistingHosts(stack, "Hosts", {
     access,
     operatingSystem: mesos.OperatingSystem.DEBIAN_12,
