@@ -25,6 +25,7 @@ import { GRAPHITE, TOPIC } from "./telegraf";
 
 const PROMETHEUS = MetricsDestination.prometheus({ cidrBlocks: ["10.0.0.0/8"] });
 const CLOUD_WATCH = MetricsDestination.cloudWatch();
+const NO_ACCESS = { ignoreDefaults: [DefaultSetting.ACCESS] };
 
 /** Masters, metrics, and a pool that follows them. */
 function cluster(props: Partial<MesosMetricsProps> = {}, mastersProps: object = {}) {
@@ -174,10 +175,7 @@ describe("metrics of a cluster", () => {
   test("are collected with the TLS settings and the credential of the cluster", () => {
     const credential = { principal: "metrics", secret: Secret.fromParameter("/mesos/metrics") };
     const tls = MesosTls.mutual(MachineCertificates.fromParameters("/mesos/tls"));
-    const { stack } = cluster(
-      { credential },
-      { tls, authentication: { credentials: [credential] }, ignoreDefaults: [DefaultSetting.ACCESS] },
-    );
+    const { stack } = cluster({ credential }, { tls, authentication: { credentials: [credential] }, ...NO_ACCESS });
     const secrets = (name: string) =>
       SynthesizedCluster.fromStack(stack)
         .machines.find((machine) => machine.name === name)
@@ -190,10 +188,7 @@ describe("metrics of a cluster", () => {
   });
 
   test("are collected over the scheme of each daemon", () => {
-    const { stack } = cluster(
-      {},
-      { libprocess: { sslEnabled: true, sslKeyFile: "/k", sslCertFile: "/c" }, ignoreDefaults: [DefaultSetting.ACCESS] },
-    );
+    const { stack } = cluster({}, { libprocess: { sslEnabled: true, sslKeyFile: "/k", sslCertFile: "/c" }, ...NO_ACCESS });
     const conf = (name: string, file: string) =>
       SynthesizedCluster.fromStack(stack)
         .machines.find((machine) => machine.name === name)
@@ -392,12 +387,8 @@ describe("metrics", () => {
     const others = MesosMasters.fromMesosMastersAttributes(stack, "Others", { zooKeeper, zkPath: "/o", securityGroupId: "sg-1" });
     const watched = { masters: others, destinations: [CLOUD_WATCH], alarms: {} };
     expect(() => new MesosMetrics(stack, "B", watched)).toThrow("alarms are not supported for the imported masters");
-    const silent = new ZooKeeperEnsemble(stack, "Silent", {
-      network: zooKeeper.network,
-      hostnamePrefix: "silent",
-      fourLetterWordWhitelist: ["ruok"],
-      ignoreDefaults: [DefaultSetting.ACCESS],
-    });
+    const machines = { network: zooKeeper.network, hostnamePrefix: "silent", ...NO_ACCESS };
+    const silent = new ZooKeeperEnsemble(stack, "Silent", { ...machines, fourLetterWordWhitelist: ["ruok"] });
     const silentMasters = new MesosMasters(stack, "SilentMasters", { zooKeeper: silent, security: ClusterSecurity.open() });
     expect(() => new MesosMetrics(stack, "C", { masters: silentMasters, destinations })).toThrow(
       'fourLetterWordWhitelist of the ensemble must contain mntr, which returns the metrics of ZooKeeper, got "ruok"',

@@ -3,6 +3,7 @@ import {
   ClusterMove,
   ClusterNetworkProps,
   ClusterSecurity,
+  IClusterNetwork,
   Launcher,
   MachineAccess,
   MachineCertificates,
@@ -108,7 +109,7 @@ const CASES: Record<string, Program> = {
   "Traefik beside Metronome": {
     add: (stack, masters) => {
       const marathon = marathonOn(stack, masters);
-      const nodes = new NodeGroup(stack, "Edge", { network: masters.network!, size: 1 });
+      const nodes = new NodeGroup(stack, "Edge", { network: masters.network as IClusterNetwork, size: 1 });
       new MetronomeService(stack, "Metronome", { masters, nodes });
       new TraefikDiscovery(stack, "Traefik", { marathon, nodes });
     },
