@@ -35,26 +35,32 @@ interface Application {
 
 const STATE = sharedSymbol("ApplicationDefaults");
 
-const marksOf = (construct: IConstruct) =>
-  attach(construct.node.root, STATE, () => ({
-    added: new Map<IConstruct, Settings>(),
-    completed: new Map<IConstruct, Settings>(),
-    unset: new Set<IConstruct>(),
-  }));
+/** What the programs of an app have said about their applications. */
+class Marks {
+  public static of(construct: IConstruct): Marks {
+    return attach(construct.node.root, STATE, () => new Marks());
+  }
+
+  /** The options of `addApplication()`. */
+  public readonly added = new Map<IConstruct, Settings>();
+  public readonly completed = new Map<IConstruct, Settings>();
+  /** The Marathons without `resilientApplications`. */
+  public readonly unset = new Set<IConstruct>();
+}
 
 /** The settings of an application with today's defaults, for the guards of earlier versions. */
 export function completedSettingsOf<Completed extends object>(application: IConstruct): Completed {
-  return marksOf(application).completed.get(application) as Completed;
+  return Marks.of(application).completed.get(application) as Completed;
 }
 
 /** @param options what the program passed to `addApplication()` */
 export function markAddedApplication(application: IConstruct, options: Settings): void {
-  marksOf(application).added.set(application, options);
+  Marks.of(application).added.set(application, options);
 }
 
 /** Call this if the program leaves `resilientApplications` unset, which meant false outside of a `MesosCluster`. */
 export function guardResilience(marathon: IConstruct, hasApplications: () => boolean): void {
-  marksOf(marathon).unset.add(marathon);
+  Marks.of(marathon).unset.add(marathon);
   guardOldDefault(marathon, () => [
     becomesResilient(marathon) &&
       hasApplications() && {
@@ -65,7 +71,7 @@ export function guardResilience(marathon: IConstruct, hasApplications: () => boo
 }
 
 function becomesResilient(marathon: IConstruct): boolean {
-  return marksOf(marathon).unset.has(marathon) && !isPartOfMesosCluster(marathon);
+  return Marks.of(marathon).unset.has(marathon) && !isPartOfMesosCluster(marathon);
 }
 
 /** @param owner the application, or its group */
@@ -75,7 +81,7 @@ export function guardApplicationDefaults(
   application: Application,
 ): void {
   const { given, options, isFromFile, leavesHostNetwork } = application;
-  marksOf(owner).completed.set(owner, options);
+  Marks.of(owner).completed.set(owner, options);
   guardOldDefault(owner, () => [
     leavesHostNetwork &&
       !becomesHardened(marathon.masters) && {
@@ -83,7 +89,7 @@ export function guardApplicationDefaults(
         property: isFromFile ? '"networks": [{ "mode": "host" }] // in the file' : "networks: [MarathonNetwork.host()]",
       },
     // Otherwise, the row of Marathon turns these defaults off.
-    ...(becomesResilient(marathon) ? [] : resilientChanges(application, marksOf(owner).added.get(owner))),
+    ...(becomesResilient(marathon) ? [] : resilientChanges(application, Marks.of(owner).added.get(owner))),
   ]);
 }
 

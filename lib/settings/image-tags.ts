@@ -1,7 +1,7 @@
 /** Reads the tags of images, and finds those that an unset variable leaves behind. */
 import { ConfigurationError, ErrorDetails } from "../core/errors";
-import { Token } from "../core/terraform";
 import { WarningDetails, withId } from "../core/warning-ids";
+import { isUnresolved } from "../machine/unresolved";
 import { invalidImageName } from "./image-names";
 
 /** Terraform reads this pattern too. */
@@ -35,7 +35,7 @@ export function imageTagWarning(property: string, image: string | undefined): Wa
 export function isLatest(image: string): boolean {
   const name = image.replace(/^.*\//, "");
   // A reference can contain a tag.
-  return name.endsWith(":latest") || !(/[:@]/.test(name) || Token.isUnresolved(name));
+  return name.endsWith(":latest") || !(/[:@]/.test(name) || isUnresolved(name));
 }
 
 /** Refuses the short form `forcePullImage` without the short form `image`. */

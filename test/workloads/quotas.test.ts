@@ -57,7 +57,8 @@ describe("the size of a role's policies", () => {
 
   test("is exact for the stack's repositories", () => {
     const { stack, addPool, addApplication } = needsCluster();
-    addPool("Agents", { ignoreDefaults: [DefaultSetting.ACCESS] });
+    // Backups have a separate role, whose policy would count below.
+    addPool("Agents", { ignoreDefaults: [DefaultSetting.BACKUP] });
     times(36, (index) => {
       const { repositoryUrl } = new EcrRepository(stack, `r${index}`, { name: `${"a".repeat(230)}${index}` });
       addApplication(`App${index}`, { cpus: 0.01, container: { docker: { image: `${repositoryUrl}:1` } } });
