@@ -1,4 +1,5 @@
 import {
+  ClusterSecurity,
   MachineAccess,
   MachineImage,
   MesosAgentPool,
@@ -34,8 +35,8 @@ export function stepsOf(
   const nodes = new NodeGroup(stack, "Nodes", { network, ...machines, size: 1, hostnamePrefix: "masters" });
   const zooKeeper = new ZooKeeperEnsemble(stack, "ZooKeeper", { nodes });
   const flags = packages === undefined ? { domain: DOMAIN } : {};
-  const masters = new MesosMasters(stack, "Masters", { nodes, zooKeeper, packages, flags });
-  new MesosAgentPool(stack, "Agents", { masters, ...machines, packages, ...props });
+  const masters = new MesosMasters(stack, "Masters", { nodes, zooKeeper, packages, flags, security: ClusterSecurity.open() });
+  new MesosAgentPool(stack, "Agents", { masters, ...machines, packages, zoneAware: false, ...props });
   const json = Synthesized.of(stack);
   const step = (name: string) =>
     json.resource("null_resource", `Agents/Nodes/rollout-0001/${name}/Resource`) as {
