@@ -13,7 +13,7 @@ import { MachineDefaults, NodeGroup } from "../nodes";
 import { DockerEngine } from "../packages";
 import { MesosTeam } from "../teams";
 import { TraefikDiscovery } from "../traefik";
-import { markAsGuestOfNetwork } from "../traefik/network/default-clients";
+import { NetworkGuests } from "../traefik/network/default-clients";
 import { ZooKeeperEnsemble } from "../zookeeper";
 import { guardAgentBackups, guardHostnames, guardJenkins } from "./changed-defaults";
 import { ClusterApplicationOptions } from "./cluster-application";
@@ -268,7 +268,7 @@ export class MesosCluster extends Construct implements IMesosCluster {
     }
 
     if (givenNetwork !== undefined) {
-      markAsGuestOfNetwork(this);
+      NetworkGuests.of(this).scopes.add(this);
     }
 
     const machines = {

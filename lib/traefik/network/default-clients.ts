@@ -5,18 +5,20 @@ import { guardTraefikClients } from "../../migrations/traefik-clients";
 import { ClusterNetwork } from "../../network/cluster-network";
 import { INodes } from "../../nodes/nodes";
 
-const STATE = sharedSymbol("GuestsOfNetworks");
+const STATE = sharedSymbol("NetworkGuests");
 
-const guestsOf = (construct: IConstruct) => attach(construct.node.root, STATE, () => new Set<IConstruct>());
+/** The scopes of an app whose network belongs to somebody else. Their Traefiks admit no network by default. */
+export class NetworkGuests {
+  public static of(construct: IConstruct): NetworkGuests {
+    return attach(construct.node.root, STATE, () => new NetworkGuests());
+  }
 
-/** Declares that the network of a scope belongs to somebody else, so that its Traefik admits no network by default. */
-export function markAsGuestOfNetwork(scope: IConstruct): void {
-  guestsOf(scope).add(scope);
+  public readonly scopes = new Set<IConstruct>();
 }
 
 /** The default of `clientCidrs`. Somebody else's VPC can have machines that must not reach the applications. */
 export function defaultClients(traefik: Construct, { _machines: { network } }: INodes): string[] | undefined {
-  const isGuest = traefik.node.scopes.some((scope) => guestsOf(traefik).has(scope));
+  const isGuest = traefik.node.scopes.some((scope) => NetworkGuests.of(traefik).scopes.has(scope));
   if (!(network instanceof ClusterNetwork) || isGuest) {
     return undefined;
   }
