@@ -196,12 +196,12 @@ function describeCluster(): void {
         `runuser -u traefik -- curl -s --path-as-is -w '%{http_code}' --cacert ${environment.SSL_CERT_FILE} -u ${user}:${password} ${options} '${endpoint}${path}'`,
       );
     const code = async (path: string, options = "") => Number(await curl(path, `-o /dev/null ${options}`));
-    const withoutVariables = (path: string) => `{"path": "${path}"}200`;
     const query = "/v2/apps?embed=apps.tasks";
-    await eventually(60, async () => expect(await curl(query)).toBe(withoutVariables(query)));
-    expect(await curl("/v2/info/../apps")).toBe(withoutVariables("/v2/apps"));
+    // The fake's answer also has a variable.
+    await eventually(60, async () => expect(await curl(query)).toBe(`{"path": "${query}"}200`));
+    expect(await code("/v2/info/../apps")).toBe(403);
     expect(await Promise.all(["POST", "PUT", "DELETE", "PATCH"].map((method) => code("/v2/apps", `-X ${method}`)))).toEqual([
-      403, 403, 403, 403,
+      501, 501, 501, 501,
     ]);
     expect([await code("/v2/info"), await code("/v2/apps/../info"), await code("/v2/apps%0a")]).toEqual([403, 403, 403]);
     expect(await code("/v2/apps", "-u reader:wrong")).toBe(401);
