@@ -67,7 +67,7 @@ test.each([
     const given: object = { logstash: { host: "10.20.0.9", port: 5000, protocol }, options: { loggingLevel: "trace" } };
     const options = (machine: SynthesizedMachine) => machine.file("/etc/default/marathon").content.match(/MARATHON_LOG\w+/g);
     const machine = machineOf(withMarathon({ ...given, ...props }));
-    expect([options(machineOf(withMarathon(given))), options(machine)]).toEqual([
+    expect([options(machineOf(withMarathon({ ...given, readyForSecrets: false }))), options(machine)]).toEqual([
       ["MARATHON_LOGGING_LEVEL", "MARATHON_LOGSTASH"],
       null,
     ]);
