@@ -56,6 +56,7 @@ export interface ClusterMoveProps {
  * be registered. The old `zoo.cfg` must have no secret, and use the ports 2888 and 3888. The new ZooKeeper can have a later version if the old
  * one is at least 3.4.6.
  * @example
+ * const masters = new MesosMasters(stack, "Masters", { zooKeeper, security: ClusterSecurity.open() });
  * new ClusterMove(stack, "Move", {
  *   masters,
  *   from: [

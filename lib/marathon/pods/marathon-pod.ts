@@ -50,6 +50,8 @@ export interface MarathonPodProps extends MarathonDeploymentOptions {
  *
  * @see https://mesosphere.github.io/marathon/docs/pods.html
  * @example
+ * const masters = new MesosMasters(stack, "Masters", { zooKeeper, security: ClusterSecurity.open() });
+ * const marathon = new MarathonService(stack, "Marathon", { masters });
  * new MarathonPod(stack, "Pod", {
  *   marathon,
  *   definition: { id: "/pod", containers: [{ name: "main", exec: { command: { shell: "sleep infinity" } }, resources: { cpus: 0.1, mem: 32 } }] },

@@ -15,11 +15,11 @@ describeWithAws("a stack that leans on a default that 0.5.0 changed", (aws) => {
   });
   afterAll(() => stack.remove());
 
-  /** Deploys the stack without what later versions have added. */
+  /** Deploys the stack without what later versions have added. It keeps its version, so that only the defaults of 0.5.0 stop it. */
   async function deployAs(version: "0.4.0" | "0.5.0") {
     const text = readFileSync(join(stack.write(OPEN).directory, "cdk.tf.json"), "utf8");
     const json = JSON.parse(text, (key, value) => (key === SYSTEM_TAG || value === "guarded" ? undefined : value));
-    const later = version === "0.4.0" ? /_record_(upgrade|platform)/ : /_record_upgrade/;
+    const later = version === "0.4.0" ? /_record_(upgrade|old_defaults|platform)/ : /_record_(upgrade|old_defaults)/;
     const blocks = Object.entries(json.resource.terraform_data);
     json.resource.terraform_data = Object.fromEntries(blocks.filter(([name]) => !later.test(name)));
     await stack.writeJson(json).apply("-refresh=false");
