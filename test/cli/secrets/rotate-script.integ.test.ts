@@ -2,7 +2,7 @@ import { spawnSync } from "child_process";
 import { mkdirSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from "fs";
 import { userInfo } from "os";
 import { dirname, join } from "path";
-import { ClusterSecurity, MachineAccess, MesosMasters, Secret, ZooKeeperEnsemble } from "../../../lib";
+import { ClusterSecurity, DefaultSetting, MachineAccess, MesosMasters, Secret, ZooKeeperEnsemble } from "../../../lib";
 import { leavingDropIn } from "../../../lib/contracts/manifests/scaling-group";
 import { SECRETS_FILE, SECRETS_SCRIPT } from "../../../lib/machine/secrets/secret-files";
 import { checkedReport } from "../../contracts/check";
@@ -32,10 +32,11 @@ function put(path: string, text: string): void {
 function boot(python: string, access?: MachineAccess): string {
   let path = "";
   cluster.deploy((stack) => {
-    const zooKeeper = new ZooKeeperEnsemble(stack, "Zk", { network: newNetwork(stack), access });
+    const machines = access === undefined ? { ignoreDefaults: [DefaultSetting.ACCESS] } : { access };
+    const zooKeeper = new ZooKeeperEnsemble(stack, "Zk", { network: newNetwork(stack), ...machines });
     const authentication = { http: false, agents: { principal: "agent", secret: Secret.fromParameter("/agents") } };
     const workers = addWorkers(
-      new MesosMasters(stack, "Masters", { zooKeeper, authentication, access, security: ClusterSecurity.open() }),
+      new MesosMasters(stack, "Masters", { zooKeeper, authentication, ...machines, security: ClusterSecurity.open() }),
     );
     [{ path }] = workers.nodes._machines.builders[0].config.secretFiles;
   });

@@ -3,6 +3,7 @@ import { certificatesIn, isSignedBy } from "../../../cli/secrets/certificates";
 import { outputOf } from "../../../cli/subprocess/subprocess";
 import {
   ClusterSecurity,
+  DefaultSetting,
   MachineAccess,
   MachineImage,
   MesosAgentPool,
@@ -35,7 +36,7 @@ const daemons = () => [...cluster.machines, ...cluster.group.members];
 async function deploy(props: Partial<MesosAgentPoolProps> = {}, withFixedAgent = false): Promise<void> {
   const stacks: TerraformStack[] = [];
   cluster.deploy((stack) => {
-    const options = { size: 1, access: MachineAccess.ssh(), image: MachineImage.ami("ami-1") };
+    const options = { size: 1, access: MachineAccess.ssh({ strictHostKeyChecking: false }), image: MachineImage.ami("ami-1") };
     const zooKeeper = new ZooKeeperEnsemble(stack, "Zk", { network: newNetwork(stack), ...options });
     const security = ClusterSecurity.closed({ parameters: "/c" });
     const masters = new MesosMasters(stack, "Masters", { zooKeeper, nodes: zooKeeper.nodes, security });
@@ -66,7 +67,7 @@ async function rotate(...args: string[]): Promise<string> {
 }
 
 test("refuses a pool without access before it changes anything", async () => {
-  await deploy({ access: undefined });
+  await deploy({ access: undefined, ignoreDefaults: [DefaultSetting.ACCESS] });
   expect(await rotate("--certificates")).toMatch(
     /^exit 1\n.* the running machines of mesos\/Workers\/\w+ cannot get new secrets without `access`; remove DefaultSetting.ACCESS/,
   );

@@ -1,6 +1,14 @@
 import { createHash } from "crypto";
 import { TerraformStack } from "cdktf";
-import { AgentScaling, MachineImage, NodeGroup, OperatingSystem, PackageRepository, RepositoryKey } from "../../../lib";
+import {
+  AgentScaling,
+  DefaultSetting,
+  MachineImage,
+  NodeGroup,
+  OperatingSystem,
+  PackageRepository,
+  RepositoryKey,
+} from "../../../lib";
 import { Download, MachineFragment, Package } from "../../../lib/machine/machine-fragment";
 import { AutoScalingNodes } from "../../../lib/nodes/auto-scaling/auto-scaling-nodes";
 import { newNetwork } from "../../support/cluster";
@@ -39,7 +47,9 @@ export function download(url: string, content: string): Download {
 /** One machine with these fragments. It runs CentOS if one of them needs yum. */
 export function addMachine(stack: TerraformStack, ...fragments: MachineFragment[]): NodeGroup {
   const usesYum = fragments.some(({ repositories }) => repositories?.[0]?.kind === "yum");
-  const system = usesYum ? { operatingSystem: OperatingSystem.CENTOS_7, image: MachineImage.ami("ami-1") } : {};
+  const system = usesYum
+    ? { operatingSystem: OperatingSystem.CENTOS_7, image: MachineImage.ami("ami-1"), ignoreDefaults: [DefaultSetting.ACCESS] }
+    : {};
   const nodes = new NodeGroup(stack, "Nodes", { network: newNetwork(stack), size: 1, ...system });
   fragments.forEach((fragment, index) => nodes._machines.add({ role: { name: `Role${index}`, configure: () => fragment } }));
   return nodes;
