@@ -60,14 +60,17 @@ describeWithAws("a deployed cluster that gets clusterName and a dashboard", (aws
     await terraform.apply();
   });
 
-  test("replaces no resource of AWS, and all running instances get the tag", async () => {
+  test("replaces only a stored configuration, and all running instances get the tag", async () => {
     terraform.write(stackOf("production"));
     const changes = await terraform.changes("-refresh=false");
     await terraform.run("apply", "plan");
     const deleted = changes.filter(({ address, change }) => address.startsWith("aws_") && change.actions.includes("delete"));
     const query = "Reservations[].Instances[?State.Name == 'running'][].join('', Tags[?Key == 'mesos-constructs:cluster'].Value)";
 
-    expect(deleted.map(({ address }) => address)).toEqual([]);
+    // The configuration of the autoscaling pool exceeds its user data, and each version has its own key in S3.
+    expect(deleted.map(({ address }) => address)).toEqual([
+      expect.stringMatching(/^aws_s3_object\.Workers_Nodes_storedfiles_boot_/),
+    ]);
     expect(cli("ec2", "describe-instances", "--query", query)).toEqual(["production", "production", "production"]);
     expect(await terraform.plannedChanges()).toEqual([]);
   });

@@ -2,6 +2,7 @@ import { execFile } from "child_process";
 import { copyFileSync, readFileSync } from "fs";
 import { join } from "path";
 import { promisify } from "util";
+import { withoutMachines } from "../../../../scripts/embedded-aws/embedded-aws";
 import { PROJECT } from "../../../../scripts/embedded-aws/folders";
 import { PROVIDER_5, withProvider5 } from "../../../../scripts/embedded-aws/provider-5";
 import { providerOf } from "../../../../scripts/embedded-aws/providers";
@@ -27,7 +28,8 @@ describeWithAws("a hardened cluster with AWS provider 5", (aws) => {
     // This process has loaded the bindings of provider 6.
     const env = { ...process.env, ...withProvider5(), CDKTF_OUTDIR: join(folder, "out") };
     await promisify(execFile)(process.execPath, ["--require", "tsx/cjs", "--eval", PROGRAM], { cwd: PROJECT, env });
-    terraform = new Terraform(folder, aws(), undefined, [PROVIDER_5, providerOf("@cdktf/provider-null")]);
+    const environment = (base?: NodeJS.ProcessEnv) => withoutMachines(aws().environment(base));
+    terraform = new Terraform(folder, { environment }, undefined, [PROVIDER_5, providerOf("@cdktf/provider-null")]);
     terraform.writeJson(JSON.parse(readFileSync(join(folder, "out/stacks/production/cdk.tf.json"), "utf8")));
     await terraform.apply();
   });
