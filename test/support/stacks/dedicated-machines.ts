@@ -4,6 +4,7 @@ import { Construct } from "constructs";
 import {
   ClusterNetwork,
   ClusterSecurity,
+  DefaultSetting,
   Duration,
   MachineDefaults,
   MesosAgentPool,
@@ -22,7 +23,10 @@ export class DedicatedMachines extends TerraformStack {
   public constructor(scope: Construct, id: string) {
     super(scope, id);
     new AwsProvider(this, "aws", { region: "eu-west-1" });
-    new MachineDefaults(this, "Defaults", { backup: { interval: Duration.hours(6), retention: Duration.days(14) } });
+    new MachineDefaults(this, "Defaults", {
+      backup: { interval: Duration.hours(6), retention: Duration.days(14) },
+      ignoreDefaults: [DefaultSetting.ACCESS],
+    });
 
     const network = new ClusterNetwork(this, "Network", {
       cidrBlock: "10.20.0.0/16",
@@ -45,6 +49,7 @@ export class DedicatedMachines extends TerraformStack {
     new MesosAgentPool(this, "WebAgents", {
       masters,
       size: 6,
+      zoneAware: false,
       hostnamePrefix: "web",
       instanceType: "m6i.xlarge",
       attributes: { rack: "web", disk: "ssd" },
@@ -60,6 +65,7 @@ export class DedicatedMachines extends TerraformStack {
     new MesosAgentPool(this, "BatchAgents", {
       masters,
       size: 3,
+      zoneAware: false,
       hostnamePrefix: "batch",
       instanceType: "c6i.2xlarge",
       attributes: { rack: "batch" },
