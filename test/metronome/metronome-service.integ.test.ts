@@ -35,8 +35,11 @@ json.dump({
   "levels": {l.get("name"): l.get("level") for l in root.findall("logger")},
   "root": [root.find("root").get("level"), root.find("root/appender-ref").get("ref") == root.find("appender").get("name")],
 }, sys.stdout)`;
+  // test/marathon/logged-variables.integ.test.ts covers the patterns that hide variables.
   const logback = (props: object = {}) =>
-    JSON.parse(output(pythonPath(), ["-c", READ], { input: machine(props).file(LOGBACK).content })) as object;
+    JSON.parse(
+      output(pythonPath(), ["-c", READ], { input: machine({ readyForSecrets: false, ...props }).file(LOGBACK).content }),
+    ) as object;
 
   test("logs to the journal with 20 lines of a stack trace", () => {
     expect(logback()).toEqual({

@@ -14,6 +14,7 @@ import {
   MarathonApplicationProps,
   RemovalPolicy,
 } from "../../../../lib";
+import { DELETION_PROTECTION_NAME } from "../../../../lib/contracts/stack/record-name";
 import { isTextLocal } from "../../../../lib/contracts/stack/text-locals";
 import { terraformProgram } from "../../../../scripts/embedded-aws/terraform";
 import { terraformEnvironment } from "../../../../scripts/embedded-aws/terraform-environment";
@@ -66,7 +67,7 @@ function withoutMachines({ resource = {}, data = {}, locals = {}, output = {}, t
   };
   const kept = {
     null_resource: named(resource.null_resource, (name) => name.includes("_Deployment_")),
-    terraform_data: named(resource.terraform_data, (name) => /_(Told|cluster)_/.test(name)),
+    terraform_data: named(resource.terraform_data, (name) => /_(Told|cluster)_/.test(name) && name !== DELETION_PROTECTION_NAME),
   };
   const blocks = Object.entries(kept).flatMap(([type, all = {}]) =>
     Object.entries(all).map(([name, block]) => [`${type}.${name}`, block] as const),
