@@ -40,7 +40,7 @@ function cluster(stack = emptyStack()) {
 function marathonOn(stack: TerraformStack, masters: MesosMasters): MarathonService {
   const packages = MarathonPackages.archive({ version: "1.11.24", ...files("marathon-1.11.24.tgz") });
   const statsd = { host: "192.0.2.7" };
-  return new MarathonService(stack, "Marathon", { masters, nativeJavaLibrary, packages, statsd });
+  return new MarathonService(stack, "Marathon", { masters, nativeJavaLibrary, packages, statsd, spreadOverZones: false });
 }
 
 function traefikOn(props: Partial<TraefikDiscoveryProps>) {
