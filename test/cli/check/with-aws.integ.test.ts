@@ -285,10 +285,10 @@ describeUnless(missingForVendors(), "with a bucket", () => {
     expect((await project.check()).filter((line) => /^\w+ (secret|account) /.test(line))).toEqual([
       "ok account mesos: account 123456789012, eu-west-1",
       "ok account mesos (virginia): account 123456789012, us-east-1",
+      "ok secret generated parameters of mesos (virginia): the first deployment creates them",
       expect.stringMatching(
         /^failed secret generated parameters of mesos: 13 of 15 do not exist: .*; restore \/c\/tls\/authority-key to sign/,
       ),
-      expect.stringMatching(/^ok secret generated parameters of mesos \(virginia\): the first deployment creates them/),
     ]);
   });
 });
