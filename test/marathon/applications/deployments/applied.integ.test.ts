@@ -36,7 +36,7 @@ function steps(applications: Definitions, address: string): object {
     Object.fromEntries(Object.entries(resource[type] ?? {}).filter(([name]) => pattern.test(name)));
   const kept: Resources = {
     null_resource: named("null_resource", /_Deployment_/),
-    terraform_data: named("terraform_data", /_(Told|cluster)_|^secret_env$/),
+    terraform_data: named("terraform_data", /_Told_|^Marathon_cluster_|^secret_env$/),
   };
   const names = Object.entries(kept).flatMap(([type, all]) => Object.keys(all).map((name) => `${type}.${name}`));
   Object.values(kept)
