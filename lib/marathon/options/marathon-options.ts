@@ -886,7 +886,8 @@ export interface MarathonOptions {
    *
    * Option `--mesos_role`.
    *
-   * @default - Marathon decides: *; none before 1.9. The library sets `marathon` if Marathon has a principal, except on adopted hosts
+   * @default - Marathon decides: *; none before 1.9. The library sets `marathon` if Marathon has a principal, except on adopted
+   * hosts
    */
   readonly mesosRole?: string;
 
