@@ -45,6 +45,10 @@ describeUnless(missingForVendors(), "the early check", () => {
     expect((await step()).split("\n")).toEqual([
       "stops",
       "",
+      "Not checked:",
+      `  - index ${APT.uri} noble main amd64: it needs the key`,
+      "  - package mesos: it needs the index",
+      "",
       "mesos-constructs: the early check of mesos found 1 fault:",
       `  - key ${KEY_URL}: the key ${key.fingerprint} is revoked`,
       "    Fix: ask the repository's owner for its current key, then set " +
