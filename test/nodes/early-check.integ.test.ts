@@ -17,6 +17,7 @@ import {
   ZooKeeperEnsemble,
 } from "../../lib";
 import { EARLY_CHECK_ADDRESS, EARLY_CHECK_CONTEXT, EARLY_CHECK_NAME } from "../../lib/contracts/stack/early-check";
+import { isSecretsStep } from "../../lib/contracts/stack/secrets-step";
 import { terraformAddress } from "../../lib/terraform/dependencies";
 import { newNetwork, newStack, Synthesized } from "../support/cluster";
 import { asCommandsRead } from "../support/reference/examples";
@@ -65,7 +66,7 @@ describe.each(ON_AWS)("the example %s", (name) => {
     read = asCommandsRead(stack);
   });
 
-  test("creates nothing that is billed, and runs no step, before the early check", () => {
+  test("creates nothing that is billed, and runs no step except that for secrets, before the early check", () => {
     const before = dependenciesIn(read.json);
     const startsSomething = ({ provisioner }: Record<string, unknown>) =>
       ((provisioner ?? []) as object[]).flatMap(Object.values).some(({ when }) => when !== "destroy");
@@ -80,7 +81,8 @@ describe.each(ON_AWS)("the example %s", (name) => {
     const ofGuards = guards.flatMap((guard) => before(`data.aws_ssm_parameters_by_path.${guard}`));
     const zones = new Set(ofGuards.filter((each) => each.startsWith("aws_route53_zone.")));
     expect(zones.size).toBeLessThanOrEqual(1);
-    expect(early.sort()).toEqual([...zones, EARLY_CHECK_ADDRESS]);
+    // The step for secrets can wait for nothing, because Terraform would pass on its create_before_destroy.
+    expect(early.sort()).toEqual([...zones, EARLY_CHECK_ADDRESS, ...steps.filter(isSecretsStep)]);
   });
 
   test("postpones no lookup when a deployed stack gets the check", () => {
