@@ -38,7 +38,8 @@ describeWithAws("a stack that leans on a default that 0.5.0 changed", (aws) => {
     });
     await stack.changes({ ...printedProperties(text), ...OPEN });
     await stack.changes(OPEN, consent);
-    await stack.write(OPEN).run("plan", "-destroy", "-refresh=false");
+    const unprotected = { Masters: { ...OPEN.Masters, deletionProtection: false } } as unknown as Added;
+    await stack.write(unprotected).run("plan", "-destroy", "-refresh=false");
   });
 
   test("passes after 0.5.0, although its instances are older", async () => {
