@@ -1,6 +1,6 @@
 import * as mesos from "../../lib";
 import { newCluster } from "../cluster/clusters";
-import { Synthesized } from "../support/cluster";
+import { Synthesized, warningsWithId } from "../support/cluster";
 import { composed, HARDENED, LOGIN, OPEN, printedAtUpgrade, TLS } from "./default-clusters";
 
 const machineOf = ({ stack }: Pick<ReturnType<typeof composed>, "stack">, name = "master-1") =>
@@ -46,6 +46,15 @@ describe("a Marathon with only its masters", () => {
     expect(endpointOf({ tls: TLS })).toBe("https://master-1.mesos.example.internal:8443");
     expect(endpointOf({ tls: TLS, httpPort: 8081, options: { disableHttp: false } })).toMatch(/^http:.*:8081$/);
     expect(() => endpointOf({ tls: TLS, httpPort: 8081 })).toThrow("httpPort has no effect, because tls closes that port");
+  });
+
+  test("warns about a pool without zones only beside one with zones", () => {
+    const { stack, masters } = composed();
+    new mesos.MesosAgentPool(stack, "Plain", { masters, size: 1, zoneAware: false });
+    expect(warningsWithId(stack, "agents-without-zone")).toEqual([]);
+
+    new mesos.MesosAgentPool(stack, "Zoned", { masters, size: 1 });
+    expect(warningsWithId(stack, "agents-without-zone")).toEqual([expect.stringContaining("cannot spread over test/Plain")]);
   });
 
   test("has the same machines before and after its first secret", () => {

@@ -89,10 +89,10 @@ export function spreadOverZones(
   return { ...definition, constraints: lazyJson(() => (zonesOf(workload) < 2 ? own : [...own, spread])) };
 }
 
-/** Marathon refuses an agent that lacks the attribute of a constraint. */
+/** Marathon refuses an agent that lacks the attribute of a constraint. If no pool has a zone, no application gets that constraint. */
 export function poolsWithoutZone(pools: readonly IMesosAgentPool[]): WarningDetails | undefined {
   const lacking = pools.filter(({ _attributes }) => _attributes?.every(({ name }) => name !== "zone"));
-  return lacking.length === 0
+  return lacking.length === 0 || lacking.length === pools.length
     ? undefined
     : {
         id: "agents-without-zone",
