@@ -218,7 +218,7 @@ describeWithAws("a closed spot pool", (aws) => {
   test("is destroyed before its masters and their rules", async () => {
     const log = await terraform.run("destroy", "-auto-approve");
     const [whileItExists] = log.split(/aws_autoscaling_group\.\S+ Destruction complete/);
-    expect(whileItExists).not.toMatch(/(aws_instance|egress_rule\.Workers|aws_iam_role_policy(?!\.Backup))\S+ Destroying/);
+    expect(whileItExists).not.toMatch(/(aws_instance|egress_rule\.Workers|aws_iam_role_policy(?!\.Nodes_Backup))\S+ Destroying/);
     expect([group(), aws().machines()]).toEqual([undefined, []]);
   });
 
