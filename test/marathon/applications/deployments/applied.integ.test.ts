@@ -25,7 +25,9 @@ type Resources = Record<string, Record<string, { depends_on?: string[] }>>;
 
 /** The deployment steps of a stack. They run on this machine in place of a cluster. */
 function steps(applications: Definitions, address: string): object {
-  const { stack, marathon } = withMarathon({}, undefined, { access: MachineAccess.systemsManager() });
+  const { stack, marathon } = withMarathon({ resilientApplications: false }, undefined, {
+    access: MachineAccess.systemsManager(),
+  });
   Object.entries(applications).forEach(([id, options]) =>
     "applications" in options
       ? new MarathonGroup(stack, id, { marathon, ...options })
