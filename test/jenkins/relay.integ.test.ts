@@ -1,7 +1,7 @@
 import { chmodSync } from "fs";
 import { userInfo } from "os";
 import { dirname } from "path";
-import { Duration } from "../../lib";
+import { Duration, JenkinsTls } from "../../lib";
 import { missingGroovy } from "../fakes/jenkins/run-scripts";
 import { RunningJenkins } from "../fakes/jenkins/running-jenkins";
 import { describeUnless } from "../support/describe-unless";
@@ -161,7 +161,8 @@ describeUnless(missingGroovy, "plugin 2.0 in a hardened cluster", () => {
   }
 
   beforeAll(async () => {
-    jenkins = new RunningJenkins(folder, machineOf(withClosedJenkins()));
+    // tls-relay.integ.test.ts covers the TLS of Jenkins itself.
+    jenkins = new RunningJenkins(folder, machineOf(withClosedJenkins({ tls: JenkinsTls.none() })));
     authority = newAuthority();
     const { certificate, privateKey } = certificateOf(authority, ["jenkins-1"]);
     jenkins.write("/etc/jenkins/mesos-secret", SECRET);
