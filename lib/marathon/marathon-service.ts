@@ -182,7 +182,7 @@ export class MarathonService extends Construct implements IMarathonService {
     const api = describeMarathonApi(this, this.nodes, model, settings.props, deployment.closed !== undefined);
     this._api = api;
     if (props.resilientApplications === undefined) {
-      guardResilience(this, () => (api?.routing.applications ?? []).length > 0);
+      guardResilience(this);
     }
     this._version = model.packages.version;
     this._readOnlyApi = settings.readOnlyApi;

@@ -3,6 +3,7 @@ import { IConstruct } from "constructs";
 import { attach } from "../core/attach";
 import { sharedSymbol } from "../core/copies";
 import { Duration } from "../core/duration";
+import { TerraformStack } from "../core/terraform";
 import { hadSecurity, Masters } from "./hardened-masters";
 import { guardOldDefault, isPartOfMesosCluster } from "./old-defaults";
 
@@ -46,6 +47,8 @@ class Marks {
   public readonly completed = new Map<IConstruct, Settings>();
   /** The Marathons without `resilientApplications`. */
   public readonly unset = new Set<IConstruct>();
+  /** The Marathons with an application in their own stack. */
+  public readonly used = new Set<IConstruct>();
 }
 
 /** The settings of an application with today's defaults, for the guards of earlier versions. */
@@ -59,11 +62,11 @@ export function markAddedApplication(application: IConstruct, options: Settings)
 }
 
 /** Call this if the program leaves `resilientApplications` unset, which meant false outside of a `MesosCluster`. */
-export function guardResilience(marathon: IConstruct, hasApplications: () => boolean): void {
+export function guardResilience(marathon: IConstruct): void {
   Marks.of(marathon).unset.add(marathon);
   guardOldDefault(marathon, () => [
     becomesResilient(marathon) &&
-      hasApplications() && {
+      Marks.of(marathon).used.has(marathon) && {
         effect: "restart all applications with new defaults, such as health checks and a second instance for web servers",
         property: "resilientApplications: false",
       },
@@ -82,13 +85,24 @@ export function guardApplicationDefaults(
 ): void {
   const { given, options, isFromFile, leavesHostNetwork } = application;
   Marks.of(owner).completed.set(owner, options);
+  // An application of a different stack must not change Marathon's, and can be deployed without it.
+  const isBesideMarathon = TerraformStack.of(owner) === TerraformStack.of(marathon);
+  if (isBesideMarathon) {
+    Marks.of(marathon).used.add(marathon);
+  }
+
   guardOldDefault(owner, () => [
     leavesHostNetwork &&
       !becomesHardened(marathon.masters) && {
         effect: `move ${given.id} from the network of its machine into a bridge`,
         property: isFromFile ? '"networks": [{ "mode": "host" }] // in the file' : "networks: [MarathonNetwork.host()]",
       },
-    // Otherwise, the row of Marathon turns these defaults off.
+    !isBesideMarathon &&
+      becomesResilient(marathon) && {
+        effect: `restart ${given.id} with new defaults, such as health checks and a second instance for web servers`,
+        property: `resilientApplications: false // in ${marathon.node.path}`,
+      },
+    // Otherwise, that property turns these defaults off.
     ...(becomesResilient(marathon) ? [] : resilientChanges(application, Marks.of(owner).added.get(owner))),
   ]);
 }

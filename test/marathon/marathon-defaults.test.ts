@@ -1,6 +1,7 @@
+import { App } from "cdktf";
 import * as mesos from "../../lib";
 import { newCluster } from "../cluster/clusters";
-import { Synthesized, warningsWithId } from "../support/cluster";
+import { newStack, Synthesized, warningsWithId } from "../support/cluster";
 import { composed, HARDENED, LOGIN, OPEN, printedAtUpgrade, TLS } from "./default-clusters";
 
 const machineOf = ({ stack }: Pick<ReturnType<typeof composed>, "stack">, name = "master-1") =>
@@ -118,6 +119,14 @@ describe("the first plan of a stack from 0.6.0", () => {
     };
     expect(withApplication({})).toEqual([["resilientApplications: false"], []]);
     expect(withApplication({ resilientApplications: false })).toEqual([[], []]);
+  });
+
+  test("stops in the stack that has the application", () => {
+    const cluster = composed();
+    const own = newStack("own", App.of(cluster.stack));
+    new mesos.MarathonApplication(own, "Web", { marathon: cluster.marathon, id: "/web", cmd: "serve $PORT0" });
+    expect(printed(cluster)).toEqual([]);
+    expect(JSON.stringify(own.toTerraform())).toContain("resilientApplications: false // in test/Marathon");
   });
 
   test.each<[string, Parameters<typeof composed>[0], object, string[]]>([
