@@ -5,6 +5,7 @@ import {
   AclEntity,
   AgentScaling,
   ClusterSecurity,
+  DefaultSetting,
   ExistingHosts,
   IClusterNetwork,
   MachineAccess,
@@ -87,17 +88,19 @@ describe("with Terraform", () => {
   test("a renamed pool keeps its machines until it is drained, while the new pool starts", () =>
     inFolder((folder) => {
       const { run, write, input } = terraformIn(folder);
-      const first = run(stackOf({ Old: { size: 2, access } }));
+      // The policy for backups does not wait for the drain.
+      const pool = { access, ignoreDefaults: [DefaultSetting.BACKUP] };
+      const first = run(stackOf({ Old: { ...pool, size: 2 } }));
       expect(first).toMatchObject(QUIET);
       expect(first.impact).toContainEqual(expect.stringMatching(/^\+ .* nothing drains their agents; .* drain MACHINES"$/));
       write("awaited", "new-0003");
       write("broken");
-      const failed = run(stackOf({ New: { size: 3, access } }));
+      const failed = run(stackOf({ New: { ...pool, size: 3 } }));
       expect(failed).toMatchObject({ status: 1, log: ["drain"], early: [] });
       expect(failed.impact.filter((line) => !line.startsWith("+"))).toEqual([drainsFirst(`old-*.${DOMAIN}`)]);
       expect(failed.stderr.replace(/\s+/g, " ")).toMatch(/state rm 'terraform_data\.Masters_\w+\["old-\*\.[\w.]+"\]'/);
       rmSync(join(folder, "broken"));
-      const { late, ...renamed } = run(stackOf({ New: { size: 3, access } }));
+      const { late, ...renamed } = run(stackOf({ New: { ...pool, size: 3 } }));
       expect(renamed).toMatchObject({ ...DRAINED, early: [] });
       expect(late).toEqual(
         expect.arrayContaining(["aws_instance", "aws_ebs_volume", "aws_route53_record", "aws_vpc_security_group_ingress_rule"]),
@@ -168,7 +171,7 @@ describe("with Terraform", () => {
   test("the plan names the command for exactly the agents that nothing drains", () =>
     inFolder((folder) => {
       const { run } = terraformIn(folder);
-      const ofMasters = { access: undefined };
+      const ofMasters = { access: undefined, ignoreDefaults: [DefaultSetting.ACCESS] };
       run(stackOf({ Group: group("a", "b"), Pool: { size: 2 }, Other: { size: 2 } }, ofMasters));
       const { impact, log } = run(stackOf({ Group: group("a"), Pool: { size: 1 }, Other: { size: 2 } }, ofMasters));
       const line = (sign: string, agents: string, names: string) =>
@@ -231,7 +234,10 @@ describe("the stack", () => {
   });
 
   test("has snapshots without these blocks", () => {
-    const stacks = [stackOf({ Agents: {} }), stackOf({ Agents: {} }, { access: undefined })];
+    const stacks = [
+      stackOf({ Agents: {} }),
+      stackOf({ Agents: {} }, { access: undefined, ignoreDefaults: [DefaultSetting.ACCESS] }),
+    ];
     const texts = stacks.flatMap((stack) => [
       SynthesizedCluster.fromStack(stack).text,
       SynthesizedCluster.fromJson(Testing.synth(stack)).text,

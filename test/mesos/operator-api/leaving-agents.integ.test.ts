@@ -4,6 +4,7 @@ import { TerraformStack, TerraformVariable } from "cdktf";
 import {
   AgentScaling,
   ClusterSecurity,
+  DefaultSetting,
   MachineAccess,
   MesosAgentPool,
   MesosAgentPoolProps,
@@ -127,7 +128,10 @@ describe("a pool with scaling", () => {
   const asksMaster = (stack: TerraformStack) => JSON.stringify(stepOf(stack)).includes("if __name__ ==");
 
   test("asks a master between batches, which is no reason to run the step again", () => {
-    const [reached, unreached] = [stackOf({ scaling }), stackOf({ scaling }, ssh, { access: undefined })];
+    const [reached, unreached] = [
+      stackOf({ scaling }),
+      stackOf({ scaling }, ssh, { access: undefined, ignoreDefaults: [DefaultSetting.ACCESS] }),
+    ];
     expect([asksMaster(reached), asksMaster(unreached)]).toEqual([true, false]);
     expect(stepOf(reached).triggers_replace).toEqual(stepOf(unreached).triggers_replace);
   });
