@@ -15,9 +15,6 @@ export function withMarathonDefaults(
     return props;
   }
 
-  if (closed !== undefined) {
-    checkRoleWhileHardening(path, given);
-  }
   checkHttpPort(path, props);
 
   const { authentication, tls, options = {} } = props;
@@ -32,16 +29,6 @@ export function withMarathonDefaults(
       disableHttp: options.disableHttp ?? (tls === undefined ? undefined : true),
     },
   };
-}
-
-/** Only a running cluster takes these steps. Its Marathon gets its first principal in one of them. */
-function checkRoleWhileHardening(path: string, { masters, authentication, options }: MarathonServiceProps): void {
-  if (masters._security.closed?.isEnforced === false && (authentication ?? options?.mesosRole) === undefined) {
-    throw new ConfigurationError(path, {
-      what: "options.mesosRole is required while you harden a running cluster, because the new principal would change Marathon's role",
-      fix: 'set it to "*", and keep it after the last step',
-    });
-  }
 }
 
 function checkHttpPort(path: string, { httpPort, tls, options }: MarathonServiceProps): void {

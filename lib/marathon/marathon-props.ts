@@ -170,7 +170,8 @@ export interface MarathonServiceOptions extends FrameworkOptions {
    *
    * An application with data neither spreads nor rolls back. It has a minute to stop, failed health checks do not kill it, and its persistent
    * volumes avoid agents that lose their disks. It gets no default route unless it has an HTTP check or labels for a proxy.
-   * A writable `hostPath` counts as data if a constraint selects the `hostname`, or if a server has `routes` without one for HTTP.
+   * A writable `hostPath` counts as data if a constraint selects the `hostname`. Without that constraint, an official image of a database, or a
+   * server whose `routes` have none for HTTP, gets only two of these defaults: no rollback, and no default route.
    *
    * @default true
    */

@@ -29,17 +29,11 @@ describe("a Marathon with only its masters", () => {
     ["with a principal", { masters: OPEN, marathon: { authentication: LOGIN } }, "marathon"],
     ["without a principal", { masters: OPEN }, undefined],
     ["in the first step of hardening", { masters: step(mesos.ClosingStep.ACCEPT) }, undefined],
+    ["as a new framework in the second step", { masters: step(mesos.ClosingStep.AUTHENTICATE) }, "marathon"],
     ["with its own", { marathon: { options: { mesosRole: "services" } } }, "services"],
     ["with *", { marathon: { options: { mesosRole: "*" } } }, undefined],
   ])("has the right role %s", (_, parts, role) => {
     expect(/^MARATHON_MESOS_ROLE="?([^"\n]*)/m.exec(optionsOf(composed(parts)))?.[1]).toBe(role);
-  });
-
-  test("must name its role before hardening gives it a principal", () => {
-    const masters = step(mesos.ClosingStep.AUTHENTICATE);
-    expect(() => composed({ masters })).toThrow("options.mesosRole is required while you harden a running cluster");
-    expect(() => composed({ masters, marathon: { options: { mesosRole: "*" } } })).not.toThrow();
-    expect(() => composed({ masters, marathon: { authentication: LOGIN } })).not.toThrow();
   });
 
   test("closes its HTTP port with tls, unless the program keeps it", () => {

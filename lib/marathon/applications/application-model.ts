@@ -168,7 +168,14 @@ function writeApplication(
   const connectsTo = [...new Set(dependencies)].flatMap((dependency) => contents?.tcpAddressesOf(dependency) ?? []);
   const env = writer.environment(options) as JsonObject | undefined;
   const capacity = strategy?.minimumHealthCapacity as number | undefined;
-  const workload = { ...applicationWorkload(options, kind, marathon.bridgeName, capacity), routes, tcpRoutes, connectsTo };
+  const hasDefaultInstances = completed.given.instances === undefined;
+  const workload = {
+    ...applicationWorkload(options, kind, marathon.bridgeName, capacity),
+    routes,
+    tcpRoutes,
+    connectsTo,
+    hasDefaultInstances,
+  };
 
   const definition = writer.write("", options, {
     resourceLimits: resourceLimits(writer, options),

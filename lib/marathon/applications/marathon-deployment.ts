@@ -297,7 +297,8 @@ function guardDefaults(scope: Construct, marathon: IMarathonService, api: Marath
     given,
     options,
     isFromFile: FROM_FILE in given,
-    canRunTwice: kind.canRunTwice,
+    isDatabase: kind.isDatabase,
+    findsItsData: kind.data !== undefined,
     leavesHostNetwork: api.isHardened === true && namesNoNetwork(given) && (given.container?.portMappings ?? []).length === 0,
   });
 }

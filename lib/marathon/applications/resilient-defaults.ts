@@ -48,8 +48,7 @@ export function releaseDefaults(
   });
 
   return {
-    rollback:
-      kind.data === undefined && !(written as JsonObject[]).some(({ protocol }) => CHECKED_BY_MARATHON.includes(protocol)),
+    rollback: !kind.keepsData && !(written as JsonObject[]).some(({ protocol }) => CHECKED_BY_MARATHON.includes(protocol)),
     stepSeconds: Math.max(leastSeconds, ...startSeconds) + secondsOr(taskKillGracePeriod, 0),
     steps: autoscaled || isUnresolved(instances) ? MOST_STEPS : Math.min(MOST_STEPS, instances),
   };

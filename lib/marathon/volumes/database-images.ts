@@ -34,6 +34,12 @@ const LITERAL_PATH = /^\/[^\s$]*$/;
 
 const MOVES_DATA = /^-[Df]|datadir|data_directory|dbpath|config|defaults/;
 
+/** Whether an image is one of the official databases, whatever it runs. */
+export function isDatabaseImage(image = ""): boolean {
+  const name = OFFICIAL.exec(image)?.[1] ?? "";
+  return name === "postgres" || FOLDERS.has(name);
+}
+
 /** `undefined` for other images, and if the definition can run a client or move the data to an unknown place. */
 export function dataFolderOf(container: TaskContainer): DataFolder | undefined {
   const { image = "", command } = container;

@@ -14,6 +14,8 @@ export interface AgentRequirements {
   /** Such as `the application /web`. */
   readonly subject: string;
   readonly instances?: number;
+  /** Whether the library has chosen that number. */
+  readonly hasDefaultInstances?: boolean;
   /** Of one instance, without its volumes. Memory and disk are in MiB. */
   readonly resources: Readonly<Partial<Record<"cpus" | "mem" | "disk" | "gpus", number>>>;
   /** The containerizer that runs its image, if it has one. */

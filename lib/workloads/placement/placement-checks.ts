@@ -153,7 +153,7 @@ function wrongRoles(
 
 function tooFewAgents(
   agents: readonly Agents[],
-  { subject, instances = 1, constraints = [], ports = [] }: AgentRequirements,
+  { subject, instances = 1, hasDefaultInstances, constraints = [], ports = [] }: AgentRequirements,
 ): ErrorDetails | undefined {
   const count = (field: string) => mostValues(agents, field) ?? Infinity;
   const limits = constraints.map(({ _field, _operator, _value }) => ({
@@ -171,7 +171,10 @@ function tooFewAgents(
     limit && {
       what: `instances of ${subject} must be at most ${limit.most}, because ${limit.reason} allows no more on the matching agents`,
       got: instances,
-      fix: limit.fix ?? "reduce instances, add agents, or change the constraints and ports",
+      fix:
+        hasDefaultInstances === true && instances > 1
+          ? `set instances: 1, because a web server defaults to ${instances}, or add agents`
+          : (limit.fix ?? "reduce instances, add agents, or change the constraints and ports"),
     }
   );
 }

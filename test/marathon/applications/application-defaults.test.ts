@@ -18,6 +18,7 @@ const machines = { access: mesos.MachineAccess.ssh({ strictHostKeyChecking: fals
 const docker = { image: "shop:1" };
 const FOLDER = { volumes: [{ containerPath: "/data", hostPath: "/srv/data" }] };
 const READ_ONLY = { volumes: [{ ...FOLDER.volumes[0], mode: MarathonVolumeMode.RO }] };
+const MOUNTING = { image: "shop", parameters: [{ key: "volume", value: "shop:/data" }] };
 const HTTP = { healthChecks: [{ path: "/" }] };
 const TCP_ROUTE = { routes: [{ tcpPort: 5432 }] };
 const BRIDGE = [{ mode: "container/bridge" }];
@@ -42,7 +43,8 @@ describe("the kind of an application", () => {
     ["a web server with logs", { ...HTTP, container: FOLDER }, undefined, false],
     ["a worker with logs", { container: FOLDER, routes: [] }, undefined, false],
     ["a TCP server that reads a folder", { container: READ_ONLY, ...TCP_ROUTE }, undefined, false],
-    ["a TCP server that writes to a folder", { container: FOLDER, ...TCP_ROUTE }, "folder", true],
+    ["a TCP server that writes to a folder", { container: FOLDER, ...TCP_ROUTE }, undefined, true],
+    ["the image of a database with a folder", { container: { ...FOLDER, docker: { image: "postgres:17" } } }, undefined, true],
     ["a folder on a named agent", { container: FOLDER, ...onHost }, "folder", true],
     ["a persistent volume", { container: PERSISTENT }, "volume", true],
     ["a persistent volume with a TCP route and an HTTP check", { container: PERSISTENT, ...TCP_ROUTE, ...HTTP }, "volume", true],
@@ -57,10 +59,11 @@ describe("the kind of an application", () => {
     ["no volume", { ...HTTP, container: {} }, [2, true, true]],
     ["no sign of HTTP", { container: {} }, [undefined, true, true]],
     ["any volume", { ...HTTP, container: READ_ONLY }, [undefined, undefined, true]],
+    ["a volume in a parameter", { ...HTTP, container: { docker: MOUNTING } }, [undefined, undefined, true]],
     ["data", { ...HTTP, container: PERSISTENT }, [undefined, undefined, false]],
     ["a folder and no HTTP route", { ...HTTP, ...TCP_ROUTE, container: FOLDER }, [undefined, undefined, false]],
   ])("decides the instances, the pull, and the rollback with %s", (_, settings, expected) => {
-    const { completed, release } = resolve({ ...settings, container: { ...settings.container, docker: { image: "shop" } } });
+    const { completed, release } = resolve({ ...settings, container: { docker: { image: "shop" }, ...settings.container } });
     const { instances, container } = completed?.options ?? {};
     expect([instances, container?.docker?.forcePullImage, release?.rollback]).toEqual(expected);
   });
@@ -219,15 +222,47 @@ describe("the first plan of a MesosCluster from 0.6.0", () => {
     });
   });
 
-  test("keeps the second instance without resilientApplications", () => {
+  test("keeps the second instance, the pull, and the checks without resilientApplications", () => {
     const { stack, cluster } = newCluster({ marathon: { resilientApplications: false } });
-    cluster.addApplication("Web", { cmd: "serve $PORT0", healthCheckPath: "/" });
-    expect(printedAtUpgrade(stack)).toEqual({ "Cluster/Web": ["instances: 2"] });
+    cluster.addApplication("Web", { image: "shop", port: 80, healthCheckPath: "/" });
+    expect(printedAtUpgrade(stack)).toEqual({
+      "Cluster/Web": [
+        "instances: 2",
+        "forcePullImage: true",
+        expect.stringMatching(/^healthChecks: \[\{ path: "\/", portIndex: 0, interval: Duration.seconds\(10\), timeout/),
+      ],
+    });
+  });
+
+  test("keeps the applications that mount something", () => {
+    const { stack, cluster } = newCluster({ machineDefaults: machines });
+    cluster.addApplication("Redis", { image: "redis:7", port: 6379, routes: [], container: FOLDER });
+    cluster.addApplication("Reader", { image: "nginx", port: 80, container: READ_ONLY });
+    cluster.addApplication("Parameter", { container: { docker: MOUNTING }, port: 80, healthCheckPath: "/" });
+    cluster.addApplication("Postgres", { image: "postgres:17", port: 5432, container: FOLDER });
+
+    expect(printedAtUpgrade(stack)).toEqual({
+      "Cluster/Reader": ["forcePullImage: true"],
+      "Cluster/Parameter": ["instances: 2", "forcePullImage: true // in container.docker"],
+      "Cluster/Postgres": [expect.stringMatching(/^routes: /)],
+    });
+
+    // A release could move it away from its folder, so only the rollback differs.
+    const { definition, rollback } = inputOf(stack, "Cluster/Redis");
+    expect(definition).toMatchObject({
+      upgradeStrategy: { minimumHealthCapacity: 1, maximumOverCapacity: 1 },
+      taskKillGracePeriodSeconds: 10,
+    });
+    expect([definition.healthChecks[0].maxConsecutiveFailures, definition.env, rollback]).toEqual([
+      undefined,
+      undefined,
+      undefined,
+    ]);
   });
 });
 
 test("a second instance that fits nowhere is an error", () => {
   const { stack, cluster } = newCluster({ trial: true });
   cluster.addApplication("Shop", { cmd: "serve $PORT0", ...HTTP, constraints: [MarathonConstraint.unique("hostname")] });
-  expect(() => Synthesized.of(stack)).toThrow(/instances/);
+  expect(() => Synthesized.of(stack)).toThrow("set instances: 1, because a web server defaults to 2");
 });

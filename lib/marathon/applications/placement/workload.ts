@@ -40,7 +40,7 @@ export interface Workload extends AgentRequirements {
 /** @param minimumHealthCapacity of the upgrade strategy that Marathon gets */
 export function applicationWorkload(
   options: MarathonApplicationOptions,
-  { data, isDatabase }: ApplicationKind,
+  { keepsData, isDatabase }: ApplicationKind,
   bridgeName?: string,
   minimumHealthCapacity = 1,
 ): Workload {
@@ -58,7 +58,7 @@ export function applicationWorkload(
     subject: `the application ${id}`,
     instances,
     labels,
-    keepsData: data !== undefined,
+    keepsData,
     isDatabase,
     image,
     imageNames: docker === undefined || docker.pullConfig !== undefined ? [] : [docker.image],
