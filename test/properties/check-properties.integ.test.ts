@@ -27,7 +27,7 @@ const create = (type: unknown, props: unknown) => () =>
   new (type as Untyped)(new TerraformStack(Testing.app(), "Stack"), "One", props);
 
 test.each([
-  [{ ...NETWORK, domainname: "x" }, undefined],
+  [{ ...NETWORK, domainname: "x" }, "the property domainname does not exist and has no effect; remove it"],
   [
     { cidrBlock: "10.0.0.0/16", availabilityZones: ["eu-west-1a"], domainname: "x" },
     "there is no property domainname; use domainName",
@@ -38,11 +38,7 @@ test.each([
   [{ ...NETWORK, availabilityZones: "eu-west-1a" }, 'availabilityZones must be a list, got "eu-west-1a"; use a list'],
   [{ ...NETWORK, availabilityZones: ["eu-west-1a", 2] }, "availabilityZones[1] must be a string, got 2"],
 ])("checks the properties %j", (props, error) => {
-  if (error === undefined) {
-    expect(create(ClusterNetwork, props)).not.toThrow();
-  } else {
-    expect(create(ClusterNetwork, props)).toThrow(`[Stack/One] ${error}`);
-  }
+  expect(create(ClusterNetwork, props)).toThrow(`[Stack/One] ${error}`);
 });
 
 test("checks sizes, numbers, and constructs", () => {
@@ -54,7 +50,7 @@ test("checks sizes, numbers, and constructs", () => {
   expect(ensemble({ heapSize: "1g" })).toThrow('heapSize must be a Size, got "1g"; use Size.mebibytes(512), for example');
   expect(ensemble({ clientPort: "2181" })).toThrow('clientPort must be a number, got "2181"; use a number without quotes');
   expect(ensemble({ network: "vpc-1" })).toThrow("network must be a ClusterNetwork; use a ClusterNetwork");
-  expect(ensemble({ dataVolume: { siez: Size.gibibytes(9) } })).not.toThrow();
+  expect(ensemble({ dataVolume: { siez: Size.gibibytes(9) } })).toThrow("did you mean dataVolume.size?");
 });
 
 test("accepts references, and text in the place of other types that Terraform converts", () => {
