@@ -23,7 +23,8 @@ describe("the forwarding headers of clients", () => {
   test.each<[string, Partial<TraefikDiscoveryProps>, string]>([
     ["1.7.33", { extraFlags: { "entryPoints.http.forwardedHeaders.trustedIPs": "10.0.0.1" } }, "of all clients or of none"],
     ["1.7.33", { extraFlags: { [HTTP]: "false" }, https: TLS }, `set only ${HTTP} and ${HTTPS}`],
-    ["1.7.33", { extraFlags: { [HTTP]: "false" }, template: "[backends]" }, "without a template"],
+    ["1.7.33", { extraFlags: { [HTTP]: "false" }, template: "[backends]" }, "template lets clients forge"],
+    ["2.11.2", { template: "[backends]" }, `binary: { version: "1.7.33" } and extraFlags: { "${HTTP}": "true" }`],
     ["1.7.33", { extraFlags: {}, template: "[backends]" }, `extraFlags: { "${HTTP}": "true" }`],
     ["1.6.5", { extraFlags: { [HTTP]: "false" } }, "binary.version must be 1.7 or later"],
     ["1.6.5", { extraFlags: {}, https: TLS }, `extraFlags: { "${HTTP}": "true", "${HTTPS}": "true" }`],

@@ -13,9 +13,17 @@ export const FORWARDED_HEADERS = [
 
 const FLAG = /^entryPoints\.[^.]+\.forwardedHeaders\b/i;
 
+const HEADERS = "X-Real-Ip and the X-Forwarded-* headers";
+
 /** The flag of Traefik 2.11 for each entry point. */
-function trustFlags({ https }: Pick<TraefikModel, "https">): string[] {
+function trustFlags({ https }: { readonly https?: unknown }): string[] {
   return ["http", ...(https === undefined ? [] : ["https"])].map((name) => `entryPoints.${name}.forwardedHeaders.insecure`);
+}
+
+/** The code that accepts the headers of all clients, for messages. */
+export function trustingFlags(settings: { readonly https?: unknown }): string {
+  const flags = trustFlags(settings).map((name) => `"${name}": "true"`);
+  return `extraFlags: { ${flags.join(", ")} }`;
 }
 
 /**
@@ -42,12 +50,17 @@ export function withForwardedHeaders(path: string, model: TraefikModel): Traefik
     });
   }
   if (!isTrusted && !adaptsRoutes(model)) {
-    const flags = names.map((name) => `"${name}": "true"`).join(", ");
-    throw new ConfigurationError(path, {
-      what: "binary.version must be 1.7 or later, without a template, so that clients cannot forge X-Real-Ip and the X-Forwarded-* headers",
-      got: model.template === undefined ? model.version : "a template",
-      fix: `upgrade Traefik and remove any template, or accept these headers with extraFlags: { ${flags} }`,
-    });
+    const accept = `accept that with ${trustingFlags(model)}`;
+    throw new ConfigurationError(
+      path,
+      model.template === undefined
+        ? {
+            what: `binary.version must be 1.7 or later, or clients can forge ${HEADERS}`,
+            got: model.version,
+            fix: `upgrade Traefik, or ${accept}`,
+          }
+        : { what: `template lets clients forge ${HEADERS}`, fix: `remove it, or ${accept}` },
+    );
   }
   return { ...model, flags: model.flags.filter((flag) => !given.includes(flag)), trustsForwardedHeaders: isTrusted };
 }

@@ -4,7 +4,8 @@ import { checkValue } from "../../settings/check-value";
 import { Entry } from "../../settings/pass-through";
 import { literal, text } from "../../settings/value-types";
 import { CHOOSE_TRAEFIK_1 } from "../daemon/traefik-binary";
-import { TraefikMarathonOptions } from "../traefik-props";
+import { TraefikDiscoveryProps, TraefikMarathonOptions } from "../traefik-props";
+import { trustingFlags } from "./forwarded-headers";
 
 /** A section of traefik.toml. */
 export type Section = Readonly<Record<string, unknown>>;
@@ -16,14 +17,15 @@ const LISTS = /\.(buckets|connection|endpoints|middlewares|namespaces|resolvers|
 const LITERAL_FILTER = literal(text(/^(?!.*[$#]\{)/, "literal text with Traefik 2", "tag==public"));
 
 /** Throws an error for the options that Traefik 2 lacks. */
-export function checkVersion2(path: string, version: string, options: TraefikMarathonOptions): void {
+export function checkVersion2(path: string, version: string, options: Omit<TraefikDiscoveryProps, "marathon">): void {
   const { template, marathonLbCompatibility, filterMarathonConstraints, constraints = [] } = options;
   const removed = template !== undefined ? "template" : marathonLbCompatibility === true ? "marathonLbCompatibility" : undefined;
   if (removed !== undefined) {
+    const flags = template === undefined ? "" : ` and ${trustingFlags(options)}, which lets clients forge their address`;
     throw new ConfigurationError(path, {
       what: `${removed} requires Traefik 1`,
       got: version,
-      fix: `remove it and set \`routes\` on the applications, or set ${CHOOSE_TRAEFIK_1}`,
+      fix: `remove it and set \`routes\` on the applications, or set ${CHOOSE_TRAEFIK_1}${flags}`,
     });
   }
   checkValue(path, { constraints }, LITERAL_FILTER);
