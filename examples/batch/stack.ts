@@ -38,7 +38,7 @@ export class Batch extends TerraformStack {
 
     // Until you add a SoftwareMirror, each launch of an agent depends on the vendors' servers.
     Warnings.of(this).acknowledge("scaling-without-mirror");
-    const workers = new MesosAgentPool(this, "Workers", {
+    new MesosAgentPool(this, "Workers", {
       masters,
       scaling: AgentScaling.between(0, 10, {
         timeZone: "Europe/Dublin",
@@ -53,10 +53,9 @@ export class Batch extends TerraformStack {
       capacity: Capacity.spot({ instanceTypes: ["m6id.2xlarge", "m6idn.2xlarge"] }),
       instanceStore: true,
       rootVolumeSize: Size.gibibytes(20),
+      // Whoever can create a job can become root on these agents through Docker, so run only jobs that you trust.
       docker: DockerEngine.vendor(),
     });
-    // Whoever can create a job can become root on these agents through Docker, so run only jobs that you trust.
-    Warnings.of(workers).acknowledge("firewall-gap-docker");
 
     const metronome = new MetronomeService(this, "Metronome", { masters });
     new MetronomeJob(this, "Sort", {

@@ -1,5 +1,3 @@
-import { Construct } from "constructs";
-import { Warnings } from "../../core/warnings";
 import { DockerEngine } from "../../packages/docker-engine";
 import type { MesosAgentPoolProps } from "./mesos-agent-pool-props";
 
@@ -23,7 +21,7 @@ export interface AgentPoolDefaults {
    * Docker engine of the agents. A pool with `flags: { containerizers: ["mesos"] }` gets none.
    *
    * Anyone who can deploy a Docker container can become root on its agent. In a hardened cluster, synthesis warns about each application and job
-   * whose container has such privileges, instead of about each pool.
+   * whose container has such privileges.
    *
    * @default - none
    */
@@ -31,17 +29,12 @@ export interface AgentPoolDefaults {
 }
 
 /** Completes the properties of a pool with the `agentDefaults` of its masters. */
-export function withAgentDefaults(pool: Construct, props: MesosAgentPoolProps): MesosAgentPoolProps {
+export function withAgentDefaults(props: MesosAgentPoolProps): MesosAgentPoolProps {
   const { masters, nodes, capacity, flags } = props;
   if (masters._facts?.agentDefaults === undefined) {
     return props;
   }
   const { instanceType, zoneAware, docker } = masters._facts.agentDefaults;
-
-  if (docker !== undefined) {
-    // dockerPrivilegeWarning() takes its place.
-    Warnings.of(pool).acknowledge("firewall-gap-docker");
-  }
 
   const choosesType = nodes === undefined && capacity === undefined;
   const isInAws = nodes === undefined || nodes._machines.isInAws;

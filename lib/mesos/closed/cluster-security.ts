@@ -66,8 +66,7 @@ export interface ClosedClusterOptions {
  * - If a custom executor sends messages to its scheduler, allow the scheduler's port in `connections`. That also opens the port to tasks.
  *
  * Synthesis warns about a container that can run as root in its machine's network (`docker-root-on-host-network`). It also warns about one
- * with `privileged`, an absolute `hostPath`, or a Docker parameter such as `cap-add` (`firewall-gap-docker`). Without `agentDefaults.docker`,
- * which a `MesosCluster` sets, each pool with Docker gets that second warning instead.
+ * with `privileged`, an absolute `hostPath`, or a Docker parameter such as `cap-add` (`firewall-gap-docker`).
  */
 export class ClusterSecurity {
   /**

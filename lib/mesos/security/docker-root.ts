@@ -51,13 +51,13 @@ export function dockerRootWarning(
 /** Options of `docker run` that can open the machine to a container. */
 const OPENING_PARAMETERS = ["privileged", "cap-add", "device", "mount", "pid", "volume", "volumes-from"];
 
-/** Pools with the engine of `agentDefaults` do not warn about Docker as a whole, so each container that can leave its isolation does. */
+/** Warns about a container of a hardened cluster that can leave its isolation. */
 export function dockerPrivilegeWarning(
-  { _facts, _security }: IMesosMasters,
+  { _security }: IMesosMasters,
   subject: string,
   task: DockerTask | undefined,
 ): WarningDetails | undefined {
-  if (_facts?.agentDefaults?.docker === undefined || _security.closed?.isEnforced !== true || task === undefined) {
+  if (_security.closed?.isEnforced !== true || task === undefined) {
     return undefined;
   }
 

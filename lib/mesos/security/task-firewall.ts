@@ -58,7 +58,7 @@ export function taskFirewallFeature(
   // Frameworks can add servers later.
   const firewall = () => localFirewall(os, `${service}.service`, { metadata, servers: isClosed ? settings.servers : [] });
   const dropIns = metadata && settings.flags.containerizers?.includes("docker") === true ? [DOCKER_SCOPES] : [];
-  const gaps = [...userGaps(os, security, settings), ...containerGaps(settings)];
+  const gaps = [...userGaps(os, security, settings), ...containerGaps(settings, isClosed)];
   return {
     property,
     configure: () => combineFragments(firewall(), { dropIns }),
@@ -120,7 +120,7 @@ function userGaps(
 }
 
 /** Settings that give containers privileges, or a route that avoids the machine's firewall. */
-function containerGaps({ flags, cniNetworks = [] }: FirewallSettings): Warning[] {
+function containerGaps({ flags, cniNetworks = [] }: FirewallSettings, isClosed: boolean): Warning[] {
   const { containerizers = [], isolation = [] } = flags;
   const unrouted = cniNetworks.filter(({ _config }) => {
     const { type } = (_config.delegate ?? _config) as { readonly type: string };
@@ -129,7 +129,8 @@ function containerGaps({ flags, cniNetworks = [] }: FirewallSettings): Warning[]
   const fix = "run only trusted tasks on this pool, or remove";
   return [
     ...warningIf(
-      containerizers.includes("docker"),
+      // In a hardened cluster, containers have a bridge, and each one that leaves its isolation has its own warning.
+      !isClosed && containerizers.includes("docker"),
       "firewall-gap-docker",
       `Docker containers that are privileged, mount host paths, or run as root in the machine's network, which is their default; ${fix} Docker`,
     ),

@@ -57,6 +57,21 @@ test.each<[string, boolean, object]>([
   expect(bypasses(options)).toBe(expected);
 });
 
+test("a pool's own engine gets no warning, and a privileged container does", () => {
+  const { stack, masters } = withDocker();
+  const marathon = new MarathonService(stack, "Marathon", { masters });
+  new MarathonApplication(stack, "App", {
+    marathon,
+    id: "/web",
+    container: { docker: { image: "nginx:1.27", privileged: true } },
+  });
+
+  expect(findings(stack, "Agents")).toEqual([]);
+  expect(findings(stack, "App")).toEqual([
+    expect.stringContaining("control its agent and read its secrets, through `privileged`"),
+  ]);
+});
+
 test("an open cluster has no firewall to warn about", () => {
   expect(bypasses({ container: { docker: image() }, networks: [MarathonNetwork.host()] }, {})).toBe(false);
 });
