@@ -16,7 +16,7 @@ export function requireHostKeys(scope: Construct, access: MachineAccess | undefi
   const refuse = (machines: string, fix: string) =>
     new ConfigurationError(scope.node.path, {
       what: `access must verify the host keys of ${machines}, or SSH allows man-in-the-middle attacks`,
-      fix: `${fix} in MachineAccess.ssh(), or accept any key with \`strictHostKeyChecking: false\``,
+      fix: `${fix} in MachineAccess.ssh(), or accept any key with \`strictHostKeyChecking: false\`. New machines in AWS also need \`keyName\` and \`sshCidrs\``,
     });
   if (hostnames === undefined) {
     throw refuse("a pool", "set `hostCertificateAuthority`");

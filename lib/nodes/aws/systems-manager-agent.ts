@@ -31,8 +31,8 @@ function findingsForDefault({ image, operatingSystem }: MachineSpec): Findings |
   }
   const what = `access is required, because the default, Systems Manager, needs ${AGENT}, which the vendor's images of ${operatingSystem.toString()} lack`;
   const fix =
-    "set `access: MachineAccess.ssh(...)`, or `access: MachineAccess.systemsManager()` if the machines get that agent, " +
-    "or do without updates with `ignoreDefaults: [DefaultSetting.ACCESS]`";
+    "set `access: MachineAccess.ssh(...)` with `keyName` and `sshCidrs`, or `access: MachineAccess.systemsManager()` if the machines get that agent, " +
+    "or `ignoreDefaults: [DefaultSetting.ACCESS]`, with which Terraform cannot update the machines, or deploy applications and jobs through them";
   return { errors: [{ what, fix }] };
 }
 
