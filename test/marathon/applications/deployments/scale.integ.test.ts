@@ -13,7 +13,7 @@ import { largeGroup } from "../groups";
 const ACCESS = { SSH: MachineAccess.ssh({ strictHostKeyChecking: false }), "Systems Manager": MachineAccess.systemsManager() };
 
 function cluster(access: MachineAccess, count: number) {
-  const made = withMarathon({}, undefined, { access, size: 3 });
+  const made = withMarathon({ resilientApplications: false }, undefined, { access, size: 3 });
   const team = new Construct(made.stack, "Team");
   for (let index = 0; index < count; index++) {
     new MarathonApplication(team, `App${index}`, { marathon: made.marathon, id: `/app-${index}`, cmd: "serve" });
