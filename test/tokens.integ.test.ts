@@ -135,7 +135,11 @@ function withLiteral(slot: Slot, text: string): string[] | undefined {
 }
 
 /** Attributes of resources are unknown to `terraform console`. */
-const ATTRIBUTE = /\b((data\.)?(aws_\w+|null_resource|terraform_data)\.[\w-]+|each|self|local)(\[each\.key\]|\[\d\]|\.[\w-]+)+/g;
+const ATTRIBUTE =
+  /\b((data\.)?(aws_\w+|null_resource|terraform_data)\.[\w-]+|each|self|local)(\[each\.key\]|\[\d\]|\[format\([^()]*\)\]|\.[\w-]+)+/g;
+
+/** The check of a machine's operating system refers to whole instances. */
+const INSTANCE = /\baws_instance\.[\w-]+(?=[,}])/g;
 
 const STORED_TEXT = /\(local\.mesos_texts\)\.\w+/g;
 
@@ -172,7 +176,7 @@ function templatesWith({ stack, subject }: Fixtures, pattern: RegExp): string[] 
         pattern,
       ),
     )
-    .map((text) => text.replace(STORED_TEXT, '""').replace(ATTRIBUTE, fakeValueOf));
+    .map((text) => text.replace(STORED_TEXT, '""').replace(ATTRIBUTE, fakeValueOf).replace(INSTANCE, '{ami = "", tags = {}}'));
 }
 
 /** Terraform needs seconds for each MB, and most of a long text are the library's programs. This keeps the lines or files that match. */
