@@ -30,7 +30,8 @@ test("an app prints a mistake once, with its own line and no other frames", () =
 
 test("an app prints only the messages of validations", () => {
   const { status, stderr } = run(`const zooKeeper = new ZooKeeperEnsemble(stack, "Zk", { network: newNetwork(stack) });
-    new MesosMasters(stack, "Masters", { zooKeeper, authentication: { http: false } }); stack.node.root.synth();`);
+    new MesosMasters(stack, "Masters", { zooKeeper, security: ClusterSecurity.open(), ...NO_ACCESS, authentication: { http: false } });
+    stack.node.root.synth();`);
   expect(stderr).toMatch(/^ConfigurationError: \[\w+\/Masters\] authentication.credentials must not be empty.*\n$/);
   expect(status).toBe(1);
 });
