@@ -1,5 +1,4 @@
 import { PlanJson } from "../../../../cli/cluster/plan";
-import { ClosingStep, ClusterSecurity } from "../../../../lib";
 import { withValue } from "./edits";
 import { deployed, valueOf } from "./plan-values";
 import { Program, Props, Variant } from "./program";
@@ -8,14 +7,8 @@ export const CONSENT = /MESOS_CONSTRUCTS_ACCEPT_LOSS=(\S+)/;
 export const FORMER_PATH = /FormerPaths\.of\(stack\)\.add\("(.+?)", "(.+?)"\);/g;
 
 /** A property on its own line or in backticks, or the deployed value that it must get back. */
-const PROPERTY = /^ {2}(?!security)(\w+): (.+)$|`(\w+): (.+?)`|; set (\w+) to (".*?")\./gm;
+const PROPERTY = /^ {2}(\w+): (.+)$|`(\w+): (.+?)`|; set (\w+) to (".*?")\./gm;
 const REPLACE = /^ {2}.*mesos-constructs replace$/m;
-
-/** The alternatives to hardening an open cluster at once. */
-const SECURITY: Readonly<Record<string, ClusterSecurity | undefined>> = {
-  "  security: ClusterSecurity.open()": ClusterSecurity.open(),
-  "  security: ClusterSecurity.closed({ step: ClosingStep.ACCEPT })": ClusterSecurity.closed({ step: ClosingStep.ACCEPT }),
-};
 
 /** Refusals indent what users can copy. */
 const CODE = /^ {2}[^- ].*$/gm;
@@ -62,12 +55,8 @@ export function remediesFor(program: Program, edited: Variant, plan: PlanJson): 
           refusals.filter((refusal) => !comesFirst(refusal)),
         )),
     ...(toReplace === "" ? [] : [{ code: "replace", variant: edited, replaced }]),
-    ...(text.match(CODE) ?? []).filter((line) => !isKnown(line)).map((code) => ({ code, variant: withSecurity(SECURITY[code]) })),
+    ...(text.match(CODE) ?? []).filter((line) => !isKnown(line)).map((code) => ({ code })),
   ];
-}
-
-function withSecurity(security: ClusterSecurity | undefined): Variant | undefined {
-  return security && { props: { Masters: (props) => ({ ...props, security }) } };
 }
 
 /** Sets the properties of a refusal on the construct that it names. */
