@@ -79,6 +79,12 @@ const LIMITS = [
     reason: "It runs as root to signal and stop the agent.",
   },
   {
+    services: /^marathon-releases\.service$/,
+    under: [249],
+    atMost: 3.8,
+    reason: "It runs as root, without capabilities, because only root can read Marathon's password.",
+  },
+  {
     services: /./,
     under: [249],
     atMost: 3.5,
