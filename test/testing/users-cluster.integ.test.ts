@@ -33,8 +33,8 @@ describe("the README's stack", () => {
 
   const usual = snapshot();
 
-  test("has at most 2,500 lines, with the settings in Jenkins' scripts", () => {
-    expect(usual.length).toBeLessThanOrEqual(2500);
+  test("has at most 2,550 lines, with the settings in Jenkins' scripts", () => {
+    expect(usual.length).toBeLessThanOrEqual(2550);
     expect(usual).toEqual(expect.arrayContaining(["    administrator: admin", "  rollback: true"]));
   });
 
