@@ -7,6 +7,13 @@ import { escapeTemplate } from "../terraform/template-text";
 import { acceptedLosses, howToConsent, lossName } from "./consent";
 import { digest } from "./entries";
 
+/** A deployed `terraform_data` that has the value in its `triggers_replace`. */
+export interface Predecessor {
+  readonly address: string;
+  /** Terraform expression that reads the value from `self`. */
+  readonly value: string;
+}
+
 export interface PinnedValueProps {
   /** Identifies the value in its stack. A new key starts with no memory. */
   readonly key: string;
@@ -20,6 +27,8 @@ export interface PinnedValueProps {
   readonly consent?: string;
   /** The value counts as deployed after these resources. Called during synthesis. */
   readonly after: () => readonly TerraformResource[];
+  /** The resource whose place and value the pin takes. */
+  readonly predecessor?: Predecessor;
 }
 
 /**
@@ -37,14 +46,21 @@ export class PinnedValue extends TerraformResource {
     this.overrideLogicalId(name);
     this.addOverride("input", renderTemplate(props.value));
 
+    const { predecessor } = props;
+    if (predecessor !== undefined) {
+      this.moveFromId(predecessor.address);
+    }
+    const stored = predecessor === undefined ? "self.input" : `try(${predecessor.value}, self.input)`;
+    const ignored = predecessor === undefined ? ["input"] : ["input", "triggers_replace"];
+
     const consent = props.consent ?? lossName(owner);
     if (!acceptedLosses().includes(consent)) {
       const problem = escapeTemplate(`[${owner.node.path}] This plan would ${props.loss}`);
       const refusal = {
-        condition: `\${self.input == ${expression(props.value)}}`,
-        error_message: `${problem}; set ${props.property} to \${jsonencode(self.input)}. ${howToConsent(consent)}`,
+        condition: `\${${stored} == ${expression(props.value)}}`,
+        error_message: `${problem}; set ${props.property} to \${jsonencode(${stored})}. ${howToConsent(consent)}`,
       };
-      this.addOverride("lifecycle", { ignore_changes: ["input"], postcondition: [refusal] });
+      this.addOverride("lifecycle", { ignore_changes: ignored, postcondition: [refusal] });
     }
   }
 

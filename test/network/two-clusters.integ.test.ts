@@ -13,7 +13,9 @@ import {
 } from "../../lib";
 import { sharedPtrRecords } from "../../lib/network/dns/shared-ptr-records";
 import { newNetwork, newStack, Synthesized, warnings } from "../support/cluster";
+import { savedDirectory } from "../support/inputs/user-files";
 import { evaluate } from "../support/terraform/evaluate";
+import { Terraform } from "../support/terraform/terraform";
 
 type Attributes = Partial<ClusterNetworkAttributes>;
 
@@ -103,22 +105,34 @@ test("a deployed cluster that shares its own domain changes only its wildcard re
   expect(JSON.parse(after)).toEqual(JSON.parse(before));
 });
 
-test("a plan refuses to change the name of deployed wildcard records", () => {
-  const pinWith = (attributes: Attributes) => {
+describe("a plan refuses to change the name of deployed wildcard records", () => {
+  /** The pin, without the records that it waits for. */
+  function pinWith(attributes: Attributes) {
     const network = importNetwork(Testing.app(), "staging", attributes);
     sharedPtrRecords(network);
-    const { resource } = Synthesized.of(TerraformStack.of(network)).json;
-    return Object.entries(resource.terraform_data).find(([, block]) => JSON.stringify(block).includes("set sharedPtrDomain to"));
-  };
-  const [shared, removed] = [SHARED, {}].map(pinWith);
-  const pin = (input: string) => ({
-    input,
-    depends_on: [expect.stringMatching(/^aws_route53_record\.Network_SharedPtr_/)],
-    lifecycle: { ignore_changes: ["input"], postcondition: [{ condition: `\${self.input == "${input}"}` }] },
+    const { resource, moved } = Synthesized.of(TerraformStack.of(network)).json;
+    const [[name, { depends_on: after, ...pin }]] = Object.entries(resource.terraform_data).filter(([, block]) =>
+      JSON.stringify(block).includes("set sharedPtrDomain to"),
+    );
+    expect(after).toEqual([expect.stringMatching(/^aws_route53_record\.Network_SharedPtr_/)]);
+    return { resource: { terraform_data: { [name]: pin } }, moved };
+  }
+
+  const notice = { triggers_replace: { "IMPACT: keep the property": "example.internal" } };
+
+  test.each([
+    ["this version", () => pinWith(SHARED)],
+    ["0.6.0", () => ({ resource: { terraform_data: { Network_SharedPtrNotice_75A22CA8: notice } } })],
+  ])("after a deployment by %s", async (_, deployed) => {
+    const terraform = new Terraform(savedDirectory({}), { environment: (base = process.env) => base });
+    const apply = (json: object) => {
+      terraform.writeJson(json);
+      return terraform.apply();
+    };
+    await apply(deployed());
+    await expect(apply(pinWith({}))).rejects.toThrow(/set\s+sharedPtrDomain\s+to\s+"example.internal"/);
+    expect(await apply(pinWith(SHARED))).toContain("0 added, 0 changed, 0 destroyed");
   });
-  expect(shared?.[1]).toMatchObject(pin("example.internal"));
-  // The same resource keeps the deployed domain, and compares it with the new one.
-  expect(removed).toMatchObject([shared?.[0], pin("staging.example.internal")]);
 });
 
 test("a plan fails only for wildcard records of its subnets with a different name", () => {

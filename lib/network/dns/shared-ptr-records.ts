@@ -3,6 +3,7 @@ import { DataAwsRoute53Records, Route53Record } from "../../core/aws";
 import { ConfigurationError } from "../../core/errors";
 import { lastingAddr, lastingPath } from "../../core/lasting-path";
 import { Fn, ref, TerraformIterator, Token } from "../../core/terraform";
+import { sharedPtrNotice } from "../../migrations/shared-ptr-notice";
 import { StackRecord } from "../../record/stack-record";
 import { eachItem, expression } from "../../terraform/template";
 import { escapeTemplate } from "../../terraform/template-text";
@@ -100,6 +101,7 @@ function pinDomain(network: IClusterNetwork, records: Route53Record): void {
     loss: "break TLS to the agents of autoscaling pools, whose certificates lack the new reverse name",
     property: "sharedPtrDomain",
     after: () => [records],
+    predecessor: sharedPtrNotice(network as Construct),
   });
 }
 
