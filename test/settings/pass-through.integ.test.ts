@@ -84,7 +84,9 @@ describe.each(SERVICES)("%s", (service) => {
 });
 
 test("writes flags, keys, and options where each daemon reads them", () => {
-  const machine = machineWith({ ...EXTRA, "mesos-agent": { ...EXTRA["mesos-agent"], limits: { nofile: 65_536 } } });
+  // Only this version has its flags in its unit.
+  const traefik = { ...EXTRA.traefik, binary: { version: "1.7.33" } };
+  const machine = machineWith({ ...EXTRA, traefik, "mesos-agent": { ...EXTRA["mesos-agent"], limits: { nofile: 65_536 } } });
   const content = (path: string) => machine.file(path).content;
   expect(content("/etc/mesos-master/new_flag")).toBe(`${TEXT}\n`);
   expect(content("/etc/mesos-agent/new_flag")).toBe("true\n");
@@ -156,10 +158,11 @@ test.each<[Service, object, string]>([
 test.each<Settings>([
   { zookeeper: { extraConfig: { skipACL: "yes" } } },
   { zookeeper: { javaOpts: ["-Dzookeeper.DigestAuthenticationProvider.superDigest=super:a"] } },
-  { traefik: { extraFlags: { rest: "" } } },
+  { traefik: { extraFlags: { "providers.rest": "" } } },
+  { traefik: { binary: { version: "1.7.33" }, extraFlags: { rest: "" } } },
 ])("only a hardened cluster rejects %j", (settings) => {
   cluster(settings);
-  expect(() => cluster(settings, true)).toThrow("`security`");
+  expect(() => cluster(settings, true)).toThrow("`security: ClusterSecurity.open()`");
 });
 
 test("accepts references as values, and names a map that is one reference", () => {
