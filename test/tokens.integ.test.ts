@@ -4,6 +4,7 @@ import { resolve } from "cdktf/lib/_tokens";
 import { Construct } from "constructs";
 import fc from "fast-check";
 import { parse as parseYaml } from "yaml";
+import { DefaultSetting, MachineDefaults } from "../lib";
 import { checkpointTokens } from "../scripts/test-runner/token-checkpoint";
 import { Fixtures } from "./support/api/samples";
 import { allSlots, Slot } from "./support/api/slots";
@@ -66,7 +67,10 @@ const outdir = temporaryFolder();
 
 /** The apps share a folder, because none writes to it, and thousands of folders take seconds to remove. */
 function newFixtures(): Fixtures {
-  return new Fixtures(undefined, Testing.app({ outdir }));
+  const app = Testing.app({ outdir });
+  // The scripts of updates need more resources than this test can fake.
+  new MachineDefaults(app, "Defaults", { ignoreDefaults: [DefaultSetting.ACCESS] });
+  return new Fixtures(undefined, app);
 }
 
 // If a new property fails with an error about a different one, add valid values for that one to test/support/api/samples.ts.
@@ -135,11 +139,7 @@ function withLiteral(slot: Slot, text: string): string[] | undefined {
 }
 
 /** Attributes of resources are unknown to `terraform console`. */
-const ATTRIBUTE =
-  /\b((data\.)?(aws_\w+|null_resource|terraform_data)\.[\w-]+|each|self|local)(\[each\.key\]|\[\d\]|\[format\([^()]*\)\]|\.[\w-]+)+/g;
-
-/** The check of a machine's operating system refers to whole instances. */
-const INSTANCE = /\baws_instance\.[\w-]+(?=[,}])/g;
+const ATTRIBUTE = /\b((data\.)?(aws_\w+|null_resource|terraform_data)\.[\w-]+|each|self|local)(\[each\.key\]|\[\d\]|\.[\w-]+)+/g;
 
 const STORED_TEXT = /\(local\.mesos_texts\)\.\w+/g;
 
@@ -176,7 +176,7 @@ function templatesWith({ stack, subject }: Fixtures, pattern: RegExp): string[] 
         pattern,
       ),
     )
-    .map((text) => text.replace(STORED_TEXT, '""').replace(ATTRIBUTE, fakeValueOf).replace(INSTANCE, '{ami = "", tags = {}}'));
+    .map((text) => text.replace(STORED_TEXT, '""').replace(ATTRIBUTE, fakeValueOf));
 }
 
 /** Terraform needs seconds for each MB, and most of a long text are the library's programs. This keeps the lines or files that match. */

@@ -187,10 +187,12 @@ export const COMPANIONS: Readonly<Record<string, ((fixtures: Fixtures) => object
   "Oversubscription.qosController": (fixtures) => ({
     resourceEstimator: mesos.ResourceEstimator.fixed(fixtures.of("MesosResources")),
   }),
+  JenkinsMesosProps: () => ({ administrator: { password: secret() } }),
   MarathonServiceProps: () => ({ size: 1 }),
   MesosClusterProps: () => ({ trial: true }),
   MesosFrameworkProps: () => ({ command: ["/usr/bin/scheduler"], size: 1 }),
-  MesosMastersProps: () => ({ size: 1 }),
+  // A hardened cluster refuses many valid values, such as old systems.
+  MesosMastersProps: () => ({ size: 1, security: mesos.ClusterSecurity.open() }),
   "MesosMastersProps.adoptedSettings": ({ scope }) => ({
     size: undefined,
     nodes: new mesos.ExistingHosts(scope, "Adopted", {
@@ -208,7 +210,15 @@ export const COMPANIONS: Readonly<Record<string, ((fixtures: Fixtures) => object
   "MetronomeJobProps.args": () => ({ cmd: undefined, docker: { image: "debian:12" } }),
   MetronomeServiceProps: () => ({ size: 1 }),
   NodeGroupProps: () => ({ size: 1 }),
+  SshAccessOptions: () => ({ strictHostKeyChecking: false }),
+  "SshAccessOptions.hostCertificateAuthority": () => ({ strictHostKeyChecking: undefined }),
   TaskLogsOptions: () => ({ logGroupPrefix: "/mesos/sample" }),
+  "TraefikDiscoveryProps.marathonTls": (fixtures) => ({
+    marathon: new mesos.MarathonService(fixtures.scope, "SecuredMarathon", {
+      masters: fixtures.of("IMesosMasters"),
+      tls: { certificate: secret(), privateKey: secret() },
+    }),
+  }),
   TraefikPublicHttps: () => ({ hostedZoneId: "Z0123456789" }),
   ZooKeeperEnsembleProps: machines,
 };
@@ -315,6 +325,7 @@ export class Fixtures {
           ...base(),
           zooKeeper: this.of("IZooKeeperEnsemble"),
           access: access(),
+          security: mesos.ClusterSecurity.open(),
         });
       case "MesosMasters":
         return this.of("IMesosMasters");
