@@ -136,7 +136,11 @@ export const COMPANIONS: Readonly<Record<string, ((fixtures: Fixtures) => object
   "MachineContentProps.securityGroupId": () => ({ ports: [9100] }),
   ExistingHostsProps: () => ({ access: access() }),
   JenkinsHttps: () => ({ hostedZoneId: "Z0123456789", clientCidrs: ["10.30.0.0/16"] }),
-  JenkinsMesosProps: (fixtures) => ({ network: fixtures.of("IClusterNetwork") }),
+  JenkinsMesosProps: (fixtures) => ({
+    network: fixtures.of("IClusterNetwork"),
+    administrator: { password: secret() },
+    agentTemplates: [{ label: "sample" }],
+  }),
   "JenkinsMesosProps.pipelines": () => ({
     plugins: [
       ...mesos.JenkinsPlugins.MESOS_2_0,
@@ -187,7 +191,6 @@ export const COMPANIONS: Readonly<Record<string, ((fixtures: Fixtures) => object
   "Oversubscription.qosController": (fixtures) => ({
     resourceEstimator: mesos.ResourceEstimator.fixed(fixtures.of("MesosResources")),
   }),
-  JenkinsMesosProps: () => ({ administrator: { password: secret() } }),
   MarathonServiceProps: () => ({ size: 1 }),
   MesosClusterProps: () => ({ trial: true }),
   MesosFrameworkProps: () => ({ command: ["/usr/bin/scheduler"], size: 1 }),
