@@ -2,6 +2,7 @@ import { readFileSync, writeFileSync } from "fs";
 import { join } from "path";
 import { App, Testing } from "cdktf";
 import { SynthesizedCluster } from "../../lib";
+import { RECORD_NAME } from "../../lib/contracts/stack/record-name";
 import { FORMAT, VersionRecord } from "../../lib/contracts/stack/version";
 import { version } from "../../package.json";
 import { terraformProgram } from "../../scripts/embedded-aws/terraform";
@@ -84,6 +85,9 @@ test("only the record has the version, so a new one runs no step", () => {
   deployed()(stack);
   const { output: outputs, ...others } = JSON.parse(Testing.synth(stack));
   expect(outputs.mesos_constructs).toEqual({ value: { version, format: FORMAT } });
+  const { terraform_data: blocks } = others.resource;
+  expect(blocks[`${RECORD_NAME}_version`]).not.toHaveProperty("provisioner");
+  delete blocks[`${RECORD_NAME}_version`];
   expect(JSON.stringify(others)).not.toMatch(new RegExp(`(?<![\\d.])${version.replaceAll(".", "\\.")}(?![\\d.])`));
 });
 
