@@ -97,7 +97,7 @@ test("installs from conda-forge below the clone if Terraform is too old and the 
 });
 
 test.each<[Record<string, string>, RegExp]>([
-  [{}, /^Terraform 1\.5\.0 or later is not installed, and micromamba is not installed; .*$/],
+  [{}, /^Terraform 1\.7\.0 or later is not installed, and micromamba is not installed; .*$/],
   [
     { terraform: WITHOUT_REGISTRY },
     /^the provider hashicorp\/null 3\.2\.4 is in no local mirror, .*Failed to query.*micromamba is not.*$/,
