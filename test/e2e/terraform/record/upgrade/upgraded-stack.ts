@@ -1,12 +1,9 @@
-import { execFileSync } from "node:child_process";
-import { symlinkSync } from "node:fs";
 import { join } from "node:path";
 import * as mesos from "../../../../../lib";
 import { EmbeddedAws } from "../../../../../scripts/embedded-aws/embedded-aws";
-import { PROJECT } from "../../../../../scripts/embedded-aws/folders";
 import { newStack } from "../../../../support/cluster";
-import { savedDirectory } from "../../../../support/inputs/user-files";
 import { DeployedStack } from "../deployed-stack";
+import { synthesizedBy } from "../released-library";
 import { Added, PROGRAMS } from "./programs";
 
 type Name = keyof typeof PROGRAMS;
@@ -25,22 +22,7 @@ export function upgradedStack(aws: EmbeddedAws, name: Name): DeployedStack<Added
   });
 }
 
-/** The stack that a released commit synthesizes. This needs the project's history. */
+/** The stack that a released commit synthesizes. */
 export function releasedJson(commit: string, name: Name): object {
-  const folder = savedDirectory({});
-  const archive = execFileSync("git", ["archive", commit, "lib", "programs", "package.json", "tsconfig.json"], {
-    cwd: PROJECT,
-    maxBuffer: 2 ** 28,
-  });
-  execFileSync("tar", ["x", "-C", folder], { input: archive });
-  symlinkSync(join(PROJECT, "node_modules"), join(folder, "node_modules"));
-
-  const script = `const { App, TerraformStack } = require("cdktf");
-    const { AwsProvider } = require("@cdktf/provider-aws/lib/provider");
-    const stack = new TerraformStack(new App(), "test");
-    new AwsProvider(stack, "aws", { region: "eu-west-1" });
-    require(${JSON.stringify(join(__dirname, "programs.ts"))}).PROGRAMS.${name}(require("./lib"), stack, {});
-    process.stdout.write(JSON.stringify(stack.toTerraform()));`;
-  const options = { cwd: folder, encoding: "utf8", maxBuffer: 2 ** 28 } as const;
-  return JSON.parse(execFileSync(process.execPath, ["--require", "tsx/cjs", "--eval", script], options));
+  return synthesizedBy(commit, `require(${JSON.stringify(join(__dirname, "programs.ts"))}).PROGRAMS.${name}(mesos, stack, {})`);
 }
