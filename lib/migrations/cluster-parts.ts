@@ -4,15 +4,22 @@ import { sharedSymbol } from "../core/copies";
 
 const STATE = sharedSymbol("ClusterParts");
 
-const partsOf = (construct: IConstruct) => attach(construct.node.root, STATE, () => new Set<IConstruct>());
+/** The constructs of an app that a `MesosCluster` has created. */
+class ClusterParts {
+  public static of(scope: IConstruct): ClusterParts {
+    return attach(scope.node.root, STATE, () => new ClusterParts());
+  }
+
+  public readonly all = new Set<IConstruct>();
+}
 
 /** Until 0.6.0, only the parts that a `MesosCluster` created had safe defaults. A user's construct in its scope had none. */
 export function markPartOfMesosCluster<Part extends IConstruct>(part: Part): Part {
-  partsOf(part).add(part);
+  ClusterParts.of(part).all.add(part);
   return part;
 }
 
 /** The mark follows the part's constructor, so call this during synthesis. */
 export function isPartOfMesosCluster(construct: IConstruct): boolean {
-  return partsOf(construct).has(construct);
+  return ClusterParts.of(construct).all.has(construct);
 }

@@ -85,9 +85,9 @@ test("only the record has the version, so a new one runs no step", () => {
   deployed()(stack);
   const { output: outputs, ...others } = JSON.parse(Testing.synth(stack));
   expect(outputs.mesos_constructs).toEqual({ value: { version, format: FORMAT } });
-  const { terraform_data: blocks } = others.resource;
-  expect(blocks[`${RECORD_NAME}_version`]).not.toHaveProperty("provisioner");
-  delete blocks[`${RECORD_NAME}_version`];
+  const { [`${RECORD_NAME}_version`]: record, ...blocks } = others.resource.terraform_data;
+  expect(record).not.toHaveProperty("provisioner");
+  others.resource.terraform_data = blocks;
   expect(JSON.stringify(others)).not.toMatch(new RegExp(`(?<![\\d.])${version.replaceAll(".", "\\.")}(?![\\d.])`));
 });
 
