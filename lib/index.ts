@@ -1,18 +1,11 @@
 import * as api from "./api";
 import { ClusterInStack } from "./cluster/cluster-workloads";
 import { ImportedCluster } from "./cluster/imported-cluster";
-import { shareWithCopies } from "./core/copies";
 import { checkArgumentsOf, checkArgumentsOfMethod } from "./properties/check-properties";
 
 export * from "./api";
 
 checkArgumentsOf(api);
-
-for (const [name, value] of Object.entries(api)) {
-  if (typeof value === "function") {
-    shareWithCopies(value, name);
-  }
-}
 
 for (const { prototype } of [ClusterInStack, ImportedCluster]) {
   checkArgumentsOfMethod(prototype, "MesosCluster", "addApplication");

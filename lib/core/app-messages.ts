@@ -1,10 +1,9 @@
 import { IConstruct } from "constructs";
 import { attach } from "./attach";
-import { sharedSymbol } from "./copies";
 import { ErrorDetails } from "./errors";
 import { WarningId } from "./warning-ids";
 
-const STATE = sharedSymbol("AppMessages");
+const STATE = Symbol("AppMessages");
 
 /** Decides which warnings an app shows, and how its late checks word their messages. */
 export class AppMessages {

@@ -1,4 +1,3 @@
-import { shareWithCopies } from "./copies";
 import { Mistake, shortenOutputOf } from "./error-output";
 import { withOrigins } from "./file-origins";
 import { ANY_TOKEN, NUMBER_TOKEN } from "./tokens";
@@ -38,10 +37,6 @@ const MAX_VALUE_LENGTH = 200;
 
 /** The error for every invalid input: `[construct path] property and constraint, got value; fix`. */
 export class ConfigurationError extends Mistake {
-  static {
-    shareWithCopies(this, "ConfigurationError");
-  }
-
   /** Path of the construct, or name of the value class, with the invalid input. */
   public readonly path: string;
 

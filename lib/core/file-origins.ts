@@ -1,5 +1,4 @@
 import { attach } from "./attach";
-import { sharedSymbol } from "./copies";
 import { escapeRegExp } from "./regular-expressions";
 
 /** A value that a construct read from a user's file. */
@@ -17,7 +16,7 @@ interface Owner {
   readonly node: { readonly path: string; readonly root: object };
 }
 
-const STATE = sharedSymbol("FileOrigins");
+const STATE = Symbol("FileOrigins");
 
 /** The origins of an app's values. Several apps of a process can have the same paths. */
 class FileOrigins {

@@ -1,6 +1,5 @@
 import { Construct, IConstruct } from "constructs";
 import { attach } from "./attach";
-import { sharedSymbol } from "./copies";
 import { TerraformStack } from "./terraform";
 
 /** What `FormerPaths.add()` has declared about a construct, as lists of construct IDs. */
@@ -11,7 +10,7 @@ export interface FormerPath {
   readonly inStack: readonly string[];
 }
 
-const STATE = sharedSymbol("LastingPaths");
+const STATE = Symbol("LastingPaths");
 
 /** The former paths in all stacks of an app, and the constructs that they can cover. */
 class LastingPaths {
@@ -23,6 +22,11 @@ class LastingPaths {
   public readonly declared = new Map<string, FormerPath>();
 
   public readonly libraryConstructs = new Set<IConstruct>();
+}
+
+/** Every copy of the library marks an app with a symbol of this name, some of them after a prefix. So never rename it. */
+export function hasPathsOfSecondCopy({ node }: IConstruct): boolean {
+  return Object.getOwnPropertySymbols(node.root).some((key) => key !== STATE && key.description?.endsWith("LastingPaths"));
 }
 
 export function formerPathsIn(scope: IConstruct): Map<string, FormerPath> {

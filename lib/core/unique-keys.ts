@@ -1,6 +1,5 @@
 import type { IConstruct } from "constructs";
 import { attach } from "./attach";
-import { sharedSymbol } from "./copies";
 
 /** The owner of a key, or of some numbers of it. */
 interface Registration {
@@ -9,7 +8,7 @@ interface Registration {
   readonly last: number;
 }
 
-const STATE = sharedSymbol("UniqueKeys");
+const STATE = Symbol("UniqueKeys");
 
 /** The names and numbers that only one construct of an app can have. */
 class UniqueKeys {

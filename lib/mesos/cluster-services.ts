@@ -1,6 +1,5 @@
 import { Construct } from "constructs";
 import { attach } from "../core/attach";
-import { sharedSymbol } from "../core/copies";
 import { Connections } from "../network/security-groups/connections";
 import { INodes } from "../nodes/nodes";
 import { IMesosMasters } from "./cluster";
@@ -16,7 +15,7 @@ export interface ClusterService {
   readonly enableMetrics?: () => readonly number[];
 }
 
-const STATE = sharedSymbol("ClusterServices");
+const STATE = Symbol("ClusterServices");
 
 /** The frameworks and proxies of a cluster, for its metrics and alarms. */
 export class ClusterServices extends ClusterList<ClusterService> {

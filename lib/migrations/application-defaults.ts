@@ -1,7 +1,6 @@
 /** For stacks from 0.6.0 or earlier, in which only `addApplication()` had most defaults of an application. */
 import { IConstruct } from "constructs";
 import { attach } from "../core/attach";
-import { sharedSymbol } from "../core/copies";
 import { Duration } from "../core/duration";
 import { TerraformStack } from "../core/terraform";
 import type { ChangedDefault } from "../record/upgrade-guard";
@@ -50,7 +49,7 @@ interface Application {
   readonly leavesHostNetwork: boolean;
 }
 
-const STATE = sharedSymbol("ApplicationDefaults");
+const STATE = Symbol("ApplicationDefaults");
 
 /** What the programs of an app have said about their applications. */
 class Marks {

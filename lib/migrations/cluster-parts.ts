@@ -1,8 +1,7 @@
 import { IConstruct } from "constructs";
 import { attach } from "../core/attach";
-import { sharedSymbol } from "../core/copies";
 
-const STATE = sharedSymbol("ClusterParts");
+const STATE = Symbol("ClusterParts");
 
 /** The constructs of an app that a `MesosCluster` has created. */
 class ClusterParts {

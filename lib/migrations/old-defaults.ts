@@ -1,7 +1,6 @@
 import { IConstruct } from "constructs";
 import { RECORD_NAME } from "../contracts/stack/record-name";
 import { attach } from "../core/attach";
-import { sharedSymbol } from "../core/copies";
 import { TerraformResource, TerraformStack } from "../core/terraform";
 import { HAS_NO_VERSION, refuseDowngrades } from "../record/deployed-version";
 import { StackRecord } from "../record/stack-record";
@@ -19,7 +18,7 @@ export function guardOldDefault(owner: IConstruct, find: () => ReadonlyArray<Cha
   OldDefaults.of(owner).sources.push({ owner, find: () => find().filter((change) => change !== false) });
 }
 
-const STATE = sharedSymbol("OldDefaults");
+const STATE = Symbol("OldDefaults");
 const NAME = `${RECORD_NAME}_old_defaults`;
 
 /** The defaults of one stack that 0.7.0 changed, and the evidence of that stack's age. */

@@ -1,6 +1,5 @@
 import { IConstruct } from "constructs";
 import { attach } from "../core/attach";
-import { sharedSymbol } from "../core/copies";
 import type { StackRecord } from "../record/stack-record";
 import type { IClusterNetwork } from "./cluster-network";
 
@@ -15,7 +14,7 @@ export class NetworkUsage {
   public readonly protectedBy = new Set<StackRecord>();
 }
 
-const STATE = sharedSymbol("AppNetworks");
+const STATE = Symbol("AppNetworks");
 
 /** The networks of an app. Users can implement `IClusterNetwork`, so the library keeps nothing in a network's own object. */
 export class AppNetworks {

@@ -10,7 +10,6 @@ import {
   VpcDhcpOptionsAssociation,
   VpcIpv4CidrBlockAssociation,
 } from "../core/aws";
-import { shareWithCopies } from "../core/copies";
 import { markAsLibraryConstruct } from "../core/lasting-path";
 import { TerraformProvider } from "../core/terraform";
 import { checkProperties } from "../properties/check-properties";
@@ -235,10 +234,6 @@ export class ClusterNetwork extends Construct implements IClusterNetwork {
 }
 
 class ImportedNetwork extends Construct implements IClusterNetwork {
-  static {
-    shareWithCopies(this, "ImportedNetwork");
-  }
-
   public readonly vpcId: string;
   public readonly provider?: TerraformProvider;
   public readonly cidrBlock: string;

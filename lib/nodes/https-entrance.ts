@@ -1,5 +1,4 @@
 import { Construct } from "constructs";
-import { shareWithCopies } from "../core/copies";
 import { ErrorDetails } from "../core/errors";
 import { lastingId } from "../core/lasting-path";
 import { Certificate, createAliasRecords, createCertificate, PublicDomain } from "../network/dns/public-domain";
@@ -24,10 +23,6 @@ export interface HttpsEntranceProps extends Omit<ApplicationLoadBalancerProps, "
 
 /** The AWS resources between clients and a component's machines: a certificate, a load balancer, and DNS records. */
 export class HttpsEntrance extends Construct {
-  static {
-    shareWithCopies(this, "HttpsEntrance");
-  }
-
   public readonly address: HttpsAddress;
   public readonly balancer: ApplicationLoadBalancer;
 

@@ -1,7 +1,6 @@
 import { Construct } from "constructs";
 import { withPoolLocals } from "../contracts/stack/pool-locals";
 import { attach } from "../core/attach";
-import { sharedSymbol } from "../core/copies";
 import { ITerraformIterator, TerraformResource, TerraformStack } from "../core/terraform";
 import { terraformAddress } from "../terraform/dependencies";
 import { JsonPasses } from "../terraform/json-passes";
@@ -9,7 +8,7 @@ import { JsonPasses } from "../terraform/json-passes";
 /** Smaller pools plan quickly with direct references, which tools that read a plan's configuration can follow. */
 export const MAX_SMALL_POOL = 20;
 
-const STATE = sharedSymbol("LargePools");
+const STATE = Symbol("LargePools");
 
 /** Keeps the plans of a stack's large pools fast. It rewrites the finished JSON, because only that has all overrides of the user. */
 export class LargePools {

@@ -1,4 +1,3 @@
-import { shareWithCopies } from "../core/copies";
 import { ConfigurationError } from "../core/errors";
 import { IS_REHEARSAL } from "../core/rehearsal";
 import { DcosDownload } from "../machine/machine-fragment";
@@ -31,10 +30,6 @@ const CHECK_LIBRARIES = [
 
 /** The DC/OS installer as the default source of Marathon, Metronome, libmesos, and Java 8. */
 export class DcosInstaller {
-  static {
-    shareWithCopies(this, "DcosInstaller");
-  }
-
   private readonly url: string;
   private used = false;
 

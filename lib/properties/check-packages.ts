@@ -1,6 +1,7 @@
 import { IConstruct } from "constructs";
 import { ConfigurationError } from "../core/errors";
 import { TerraformStack } from "../core/terraform";
+import { CopyCheck } from "./second-copy";
 
 interface JsiiType {
   readonly fqn?: string;
@@ -18,12 +19,15 @@ function packageOf(stackClass: object | null): { name: string; version: string }
   return name === undefined ? packageOf(Object.getPrototypeOf(stackClass)) : { name, version };
 }
 
-/** Since version 0.24, a stack of cdktn calls a method on each of its resources that those of cdktf lack. */
+/** Refuses installed packages that cannot synthesize a stack together. */
 export function checkPackages(construct: IConstruct): void {
   const stack = construct.node.scopes.find(TerraformStack.isStack);
   if (stack === undefined) {
     return;
   }
+  CopyCheck.of(stack).checkNow(construct);
+
+  // Since version 0.24, a stack of cdktn calls a method on each of its resources that those of cdktf lack.
   const [app, library] = [packageOf(stack.constructor), packageOf(TerraformStack)];
   if (app?.name === "cdktn" && library?.name === "cdktf" && !/^0\.2[0-3]\./.test(app.version)) {
     throw new ConfigurationError(stack.node.path, {

@@ -10,6 +10,7 @@ import { Place } from "./misplaced-properties";
 import { howToSet } from "./property-examples";
 import { exported, INTERFACES, isInstance, Methods, noun, PRIMITIVES, PropertyTypes } from "./property-types";
 import { isReference, isScalarReference, mapItems, mapValues, typedReference, untypedValue } from "./reference-types";
+import { valueFromSecondCopy } from "./second-copy";
 import { equivalentOf, fixForUnknown } from "./unknown-properties";
 import { checkAttribute } from "./wrong-attributes";
 
@@ -61,7 +62,7 @@ export function checkArgumentsOfMethod(holder: object, owner: string, name: stri
   const parameters = Object.keys(INTERFACES[key] as PropertyTypes).map((parameter) => parameter.replace("?", ""));
   methods[name] = function (this: unknown, ...given) {
     [given[0], this].filter(Construct.isConstruct).forEach(useOriginsOf);
-    // Constraints have always accepted numbers for the values of attributes.
+    // Constraints accept numbers for the values of attributes.
     const isText = (index: number) => owner.endsWith("Constraint") && ["value", "expression"].includes(parameters[index]);
     const values = given.map((value, index) =>
       typeof value === "number" && isText(index) ? String(value) : (value ?? undefined),
@@ -216,7 +217,10 @@ class Checker {
       const isShown = SHOWN.includes(type.replace("[]", "")) ? !isPlainObject(value) : Construct.isConstruct(value);
       const got = isShown && typeof value !== "function" ? value : undefined;
       const fix = howToSet(declaration, type, value);
-      throw new ConfigurationError(this.path, { what: `${name} must be ${noun(type)}`, got, fix });
+      throw new ConfigurationError(
+        this.path,
+        valueFromSecondCopy(name, value) ?? { what: `${name} must be ${noun(type)}`, got, fix },
+      );
     }
 
     if (item !== undefined) {

@@ -1,7 +1,6 @@
 import { Construct, IConstruct } from "constructs";
 import { attach } from "../core/attach";
 import { checkLater } from "../core/check-later";
-import { sharedSymbol } from "../core/copies";
 import { ConfigurationError, ErrorDetails } from "../core/errors";
 import {
   constructAt,
@@ -15,7 +14,7 @@ import {
 } from "../core/lasting-path";
 import { TerraformElement, TerraformStack, Token } from "../core/terraform";
 
-const STATE = sharedSymbol("FormerPaths");
+const STATE = Symbol("FormerPaths");
 
 /**
  * Lets you rename or move deployed constructs. They keep their Terraform addresses, their names in AWS, and their default host

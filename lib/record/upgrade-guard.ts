@@ -1,7 +1,6 @@
 import { Construct, IConstruct } from "constructs";
 import { RECORD_NAME } from "../contracts/stack/record-name";
 import { attach } from "../core/attach";
-import { sharedSymbol } from "../core/copies";
 import { TerraformResource, TerraformStack } from "../core/terraform";
 import { terraformAddress } from "../terraform/dependencies";
 import { lazyValue } from "../terraform/template";
@@ -35,7 +34,7 @@ export interface VersionEvidence {
   readonly platformRecord?: TerraformResource;
 }
 
-const STATE = sharedSymbol("UpgradeGuard");
+const STATE = Symbol("UpgradeGuard");
 
 /**
  * Stops the first plan of a stack from before 0.5.0, if that version changed the meaning of its program.

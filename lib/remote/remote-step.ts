@@ -1,6 +1,5 @@
 import { Construct } from "constructs";
 import { ProgramCall } from "../contracts/programs/program-call";
-import { shareWithCopies } from "../core/copies";
 import { NullResource } from "../core/null-provider";
 import { ITerraformIterator, TerraformResource, Token } from "../core/terraform";
 import { addDependency } from "../terraform/dependencies";
@@ -32,10 +31,6 @@ export interface RemoteStepProps extends Omit<RemoteExecProps, "credentials" | "
  * next apply continues with the failed step.
  */
 export class RemoteStep extends Construct {
-  static {
-    shareWithCopies(this, "RemoteStep");
-  }
-
   public readonly resource: NullResource;
 
   public constructor(scope: Construct, id: string, props: RemoteStepProps) {

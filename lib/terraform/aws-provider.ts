@@ -1,7 +1,6 @@
 import { Construct, IConstruct } from "constructs";
 import { attach } from "../core/attach";
 import { checkLater } from "../core/check-later";
-import { sharedSymbol } from "../core/copies";
 import { ConfigurationError, ErrorDetails } from "../core/errors";
 import { Aspects, TerraformDataSource, TerraformProvider, TerraformResource, Token } from "../core/terraform";
 import { withId } from "../core/warning-ids";
@@ -20,7 +19,7 @@ export type AwsElement = TerraformResource | TerraformDataSource;
 /** Terraform's name for the AWS provider without an alias. */
 const DEFAULT = "aws";
 
-const STATE = sharedSymbol("FollowedNetworks");
+const STATE = Symbol("FollowedNetworks");
 
 /** The networks that choose the providers in the scopes of an app. */
 class FollowedNetworks {

@@ -1,5 +1,4 @@
 import { attach } from "../core/attach";
-import { sharedSymbol } from "../core/copies";
 import { TerraformStack } from "../core/terraform";
 
 /** The passes over the finished JSON of a stack, in their order. Only that JSON has the user's overrides and `moved` blocks. */
@@ -19,7 +18,7 @@ const PASSES = [
 type Name = (typeof PASSES)[number];
 type Pass = (json: ReturnType<TerraformStack["toTerraform"]>) => object;
 
-const STATE = sharedSymbol("JsonPasses");
+const STATE = Symbol("JsonPasses");
 
 /** Finishes the JSON of a stack, in an order that does not depend on the user's program. */
 export class JsonPasses {

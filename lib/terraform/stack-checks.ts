@@ -1,6 +1,5 @@
 import { IConstruct } from "constructs";
 import { attach } from "../core/attach";
-import { sharedSymbol } from "../core/copies";
 import { ConfigurationError } from "../core/errors";
 import { TerraformElement, TerraformStack } from "../core/terraform";
 import { addEarlyCheck } from "./early-check";
@@ -36,7 +35,7 @@ class JsonOnly extends TerraformElement {
 
 const CYCLE = /Cannot add dependency (.+) to .+, because it would cause a circular dependency/;
 
-const STATE = sharedSymbol("CycleCheck");
+const STATE = Symbol("CycleCheck");
 
 /** Whether a stack already explains cycles. Several stacks can depend on it. */
 class CycleCheck {

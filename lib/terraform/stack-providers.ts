@@ -1,11 +1,10 @@
 import { Construct, IConstruct } from "constructs";
 import { attach } from "../core/attach";
-import { sharedSymbol } from "../core/copies";
 import { NullProvider } from "../core/null-provider";
 import { TerraformProvider, TerraformStack } from "../core/terraform";
 import type { AwsElement, ProviderOwner } from "./aws-provider";
 
-const STATE = sharedSymbol("StackProviders");
+const STATE = Symbol("StackProviders");
 
 /** The providers of a stack, wherever they are in its tree. All steps share one search, which visits every construct. */
 export class StackProviders {

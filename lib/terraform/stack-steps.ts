@@ -1,9 +1,8 @@
 import { IConstruct } from "constructs";
 import { attach } from "../core/attach";
-import { sharedSymbol } from "../core/copies";
 import { TerraformResource, TerraformStack } from "../core/terraform";
 
-const STATE = sharedSymbol("StackSteps");
+const STATE = Symbol("StackSteps");
 
 /** The steps of a stack that commands, the early check, or errors treat specially. */
 export class StackSteps {

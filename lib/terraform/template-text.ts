@@ -1,5 +1,4 @@
 import { quoteLiteral } from "../contracts/stack/template-syntax";
-import { shareWithCopies } from "../core/copies";
 import { IResolvable, IResolveContext, Token, Tokenization } from "../core/terraform";
 import { NUMBER_TOKEN, TOKEN, TOKEN_WORD } from "../core/tokens";
 
@@ -73,10 +72,6 @@ export function isExpression(value: IResolvable): boolean {
 
 /** A value that the app computes during synthesis: quoted in an expression, and escaped in a template. */
 class LazyText implements IResolvable {
-  static {
-    shareWithCopies(this, "LazyText");
-  }
-
   public readonly creationStack: string[] = [];
 
   public constructor(private readonly value: IResolvable) {}

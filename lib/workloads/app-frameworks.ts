@@ -1,7 +1,6 @@
 import { IConstruct } from "constructs";
 import { ApiEndpoint } from "../contracts/programs/framework-inputs";
 import { attach } from "../core/attach";
-import { sharedSymbol } from "../core/copies";
 import type { DeploymentMachine } from "./deployment-stacks";
 import type { FrameworkSecrets } from "./secrets/framework-secrets";
 import { StepOrder } from "./step-order";
@@ -14,7 +13,7 @@ export class FrameworkDefinitions {
   public readonly owners = new Map<string, string>();
 }
 
-const STATE = sharedSymbol("AppFrameworks");
+const STATE = Symbol("AppFrameworks");
 
 /** The Marathons and Metronomes that an app defines or imports. */
 export class AppFrameworks {

@@ -1,6 +1,5 @@
 import { IConstruct } from "constructs";
 import { attach } from "../core/attach";
-import { sharedSymbol } from "../core/copies";
 import { IMesosMasters } from "../mesos/cluster";
 import { ClusterList } from "../mesos/cluster-list";
 import { FrameworkMetrics } from "./framework-api";
@@ -8,7 +7,7 @@ import { FrameworkMetrics } from "./framework-api";
 /** A Marathon or a Metronome. An imported one has no metrics. */
 export type MeasuredFramework = IConstruct & { readonly _metrics?: FrameworkMetrics };
 
-const STATE = sharedSymbol("ClusterFrameworks");
+const STATE = Symbol("ClusterFrameworks");
 
 /** The frameworks of a cluster, by the property of `MesosMetrics` that can list them instead. */
 export class ClusterFrameworks {

@@ -1,9 +1,8 @@
 import { attach } from "../core/attach";
-import { sharedSymbol } from "../core/copies";
 import { ClusterList } from "../mesos/cluster-list";
 import { FrameworkMetrics } from "./framework-api";
 
-const STATE = sharedSymbol("FrameworkTeams");
+const STATE = Symbol("FrameworkTeams");
 
 /** The names of the teams that release to a framework, for its metrics and alarms. */
 export class FrameworkTeams extends ClusterList<string> {

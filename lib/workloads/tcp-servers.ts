@@ -1,7 +1,6 @@
 import { IConstruct } from "constructs";
 import { attach } from "../core/attach";
 import { VpcSecurityGroupEgressRule, VpcSecurityGroupIngressRule } from "../core/aws";
-import { sharedSymbol } from "../core/copies";
 import { escapeRegExp } from "../core/regular-expressions";
 import { WarningDetails } from "../core/warning-ids";
 import { ConnectionRule } from "../network/security-groups/connection-rule";
@@ -22,7 +21,7 @@ export interface TcpServer {
 /** Agent pools, or a component on its own machines. */
 export type Clients = ReadonlyArray<IConstruct & IConnectable>;
 
-const STATE = sharedSymbol("TcpServers");
+const STATE = Symbol("TcpServers");
 
 /** The applications of an app with TCP routes, and the rules that can connect clients to them. */
 class TcpServers {

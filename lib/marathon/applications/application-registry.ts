@@ -1,5 +1,4 @@
 import { attach } from "../../core/attach";
-import { sharedSymbol } from "../../core/copies";
 import { ConfigurationError } from "../../core/errors";
 import { IdIndex } from "../../workloads/id-index";
 import { ApplicationModel } from "./application-model";
@@ -15,7 +14,7 @@ interface Deployed {
   readonly path: string;
 }
 
-const STATE = sharedSymbol("ApplicationRegistry");
+const STATE = Symbol("ApplicationRegistry");
 
 /** The applications and groups that this app deploys to one Marathon. A group removes everything that was not defined in it. */
 export class ApplicationRegistry {

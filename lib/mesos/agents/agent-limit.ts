@@ -1,6 +1,5 @@
 import { Construct } from "constructs";
 import { attach } from "../../core/attach";
-import { sharedSymbol } from "../../core/copies";
 import { TerraformStack } from "../../core/terraform";
 import { warn } from "../../core/warnings";
 import { INodes } from "../../nodes/nodes";
@@ -15,7 +14,7 @@ const LIMITS = {
   onHosts: { max: 300, what: "agents on existing hosts", fix: "spread the agents over several stacks" },
 };
 
-const STATE = sharedSymbol("AgentCounts");
+const STATE = Symbol("AgentCounts");
 
 /** The numbers of a stack's agents that have their own Terraform resources. */
 class AgentCounts {

@@ -1,6 +1,5 @@
 import { IConstruct } from "constructs";
 import { attach } from "../../core/attach";
-import { sharedSymbol } from "../../core/copies";
 import { TerraformProvider } from "../../core/terraform";
 import { MachineSet } from "../../nodes/machine-set";
 
@@ -18,7 +17,7 @@ interface RoleUsers {
   readonly services?: string;
 }
 
-const STATE = sharedSymbol("ClusterSecrets");
+const STATE = Symbol("ClusterSecrets");
 
 /** Where the hardened clusters of an app keep their secrets, and which components share the IAM roles that read them. */
 export class ClusterSecrets {

@@ -1,7 +1,6 @@
 import { Construct } from "constructs";
 import type { ShrinkInput } from "../../contracts/programs/masters-inputs";
 import { agentsProgram } from "../../contracts/programs/masters-programs";
-import { shareWithCopies } from "../../core/copies";
 import { TerraformResource } from "../../core/terraform";
 import { asciiJson } from "../../machine/files/formats";
 import { placeholder } from "../../machine/placeholders";
@@ -28,10 +27,6 @@ export interface PoolSizeProps {
  * Unlike `AgentRemoval`, it depends only on its own pool, so other pools can grow during the drain.
  */
 export class PoolSize extends TerraformResource {
-  static {
-    shareWithCopies(this, "PoolSize");
-  }
-
   public constructor(
     pool: Construct,
     private readonly props: PoolSizeProps,

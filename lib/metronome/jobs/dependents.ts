@@ -1,10 +1,9 @@
 import { Construct } from "constructs";
 import { attach } from "../../core/attach";
-import { sharedSymbol } from "../../core/copies";
 import { TerraformStack } from "../../core/terraform";
 import { isUnresolved } from "../../machine/unresolved";
 
-const STATE = sharedSymbol("JobDependencies");
+const STATE = Symbol("JobDependencies");
 
 /** The dependencies between the jobs that one stack deploys to one service. */
 export class JobDependencies {

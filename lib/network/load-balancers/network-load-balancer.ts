@@ -1,6 +1,5 @@
 import { Construct } from "constructs";
 import { Lb, LbListener, LbTargetGroup } from "../../core/aws";
-import { shareWithCopies } from "../../core/copies";
 import { restrictedTags } from "../../terraform/tags";
 import type { IClusterNetwork } from "../cluster-network";
 import { readableName } from "../names";
@@ -22,10 +21,6 @@ export interface NetworkLoadBalancerProps {
 
 /** An internal load balancer for TCP connections, in the subnets of the machines. */
 export class NetworkLoadBalancer extends Construct implements IConnectable {
-  static {
-    shareWithCopies(this, "NetworkLoadBalancer");
-  }
-
   public readonly connections: Connections;
   public readonly dnsName: string;
   public readonly zoneId: string;

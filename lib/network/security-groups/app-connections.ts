@@ -1,11 +1,10 @@
 import { Construct } from "constructs";
 import { attach } from "../../core/attach";
-import { sharedSymbol } from "../../core/copies";
 import type { ConnectionRule, ConnectionRuleProps } from "./connection-rule";
 
 export type RuleVisitor = (scope: Construct, props: ConnectionRuleProps) => void;
 
-const STATE = sharedSymbol("AppConnections");
+const STATE = Symbol("AppConnections");
 
 /** The connections that an app allows. Only `ConnectionRule` uses this class, and chooses the keys. */
 export class AppConnections {

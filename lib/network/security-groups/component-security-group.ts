@@ -1,7 +1,6 @@
 import { Construct } from "constructs";
 import { SecurityGroup, VpcSecurityGroupEgressRule } from "../../core/aws";
 import { checkLater } from "../../core/check-later";
-import { shareWithCopies } from "../../core/copies";
 import { checkValue } from "../../settings/check-value";
 import type { IClusterNetwork } from "../cluster-network";
 import { DESCRIPTION, readableName } from "../names";
@@ -52,10 +51,6 @@ function defaultEgress({ domainNameServers = [], ntpServers = [] }: IClusterNetw
 
 /** The security group of one component. `ConnectionRule` adds the rules between components. */
 export class ComponentSecurityGroup extends Construct implements IConnectable {
-  static {
-    shareWithCopies(this, "ComponentSecurityGroup");
-  }
-
   /** The outbound rules that the library created with a component's group. Machines need them from their first boot to their last step. */
   public static outboundRulesOf({ _scope: group }: Connections): VpcSecurityGroupEgressRule[] {
     return group instanceof ComponentSecurityGroup ? group.outboundRules : [];

@@ -1,7 +1,6 @@
 import { createHash } from "node:crypto";
 import { Construct } from "constructs";
 import { VpcSecurityGroupEgressRule, VpcSecurityGroupIngressRule } from "../../core/aws";
-import { shareWithCopies } from "../../core/copies";
 import { lastingPath, markAsLibraryConstruct } from "../../core/lasting-path";
 import { TerraformResource, Token } from "../../core/terraform";
 import { registerUnique } from "../../core/unique-keys";
@@ -45,10 +44,6 @@ type EgressToCidrProps = Omit<ConnectionRuleProps, "to"> & { readonly cidrBlock:
  * rejects duplicate rules, so the app creates each rule once.
  */
 export class ConnectionRule extends Construct {
-  static {
-    shareWithCopies(this, "ConnectionRule");
-  }
-
   public static between(scope: Construct, props: ConnectionRuleProps): void {
     const { from, to, port, description, isShared = false } = props;
     checkValue(scope.node.path, { description }, DESCRIPTION);

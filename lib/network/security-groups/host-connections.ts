@@ -1,7 +1,6 @@
 import type { Construct } from "constructs";
 import { Address4 } from "ip-address/dist/ipv4";
 import { attach } from "../../core/attach";
-import { sharedSymbol } from "../../core/copies";
 import { Annotations, TerraformStack, Token } from "../../core/terraform";
 import type { Connections } from "./connections";
 import type { Port } from "./port";
@@ -24,7 +23,7 @@ interface HostConnection {
   readonly description: string;
 }
 
-const STATE = sharedSymbol("HostConnections");
+const STATE = Symbol("HostConnections");
 
 /** The connections that a stack lists for existing hosts. */
 class HostConnections {

@@ -4,7 +4,6 @@ import { AwsCredentials } from "../../contracts/manifests/access";
 import { largestPlannedSize, ScalingGroup } from "../../contracts/manifests/scaling-group";
 import { AutoscalingGroup } from "../../core/aws";
 import { checkLater } from "../../core/check-later";
-import { shareWithCopies } from "../../core/copies";
 import { ConfigurationError } from "../../core/errors";
 import { Size } from "../../core/size";
 import { WarningDetails } from "../../core/warning-ids";
@@ -59,10 +58,6 @@ const MAX_NAME_LENGTH = 220;
 
 /** Identical machines in an Auto Scaling group. They have no fixed names and no data volumes, and a change replaces them. */
 export class AutoScalingNodes extends Construct implements INodes {
-  static {
-    shareWithCopies(this, "AutoScalingNodes");
-  }
-
   public readonly operatingSystem: OperatingSystem;
 
   /** @internal */

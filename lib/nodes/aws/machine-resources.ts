@@ -1,7 +1,6 @@
 import { Construct } from "constructs";
 import { EbsVolume, Instance, LbTargetGroupAttachment, NetworkInterface, Route53Record, VolumeAttachment } from "../../core/aws";
 import { checkLater } from "../../core/check-later";
-import { shareWithCopies } from "../../core/copies";
 import { Fn, ref, ResourceTerraformIterator, TerraformIterator, TerraformResource, Token } from "../../core/terraform";
 import { ScriptOptions } from "../../in-place-update/preamble";
 import { placeholder, volumeIdPlaceholder } from "../../machine/placeholders";
@@ -57,10 +56,6 @@ const ZONE_LENGTH = "ap-southeast-1-xyz-1a".length;
 
 /** The instance, DNS records, and data volumes of a machine, or of all machines in a pool. */
 export class MachineResources implements Machine {
-  static {
-    shareWithCopies(this, "MachineResources");
-  }
-
   public readonly builder: MachineBuilder;
   public readonly resource: Instance;
 

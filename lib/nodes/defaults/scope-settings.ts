@@ -1,6 +1,5 @@
 import { IConstruct } from "constructs";
 import { attach } from "../../core/attach";
-import { sharedSymbol } from "../../core/copies";
 import { VendorKeys } from "../../packages/vendor-keys";
 import type { MachineDefaults, MachineDefaultsProps } from "./machine-defaults";
 
@@ -12,7 +11,7 @@ export interface ScopeDefaults {
   readonly keys: VendorKeys;
 }
 
-const STATE = sharedSymbol("ScopeSettings");
+const STATE = Symbol("ScopeSettings");
 
 /** The settings that one construct passes on to the components in it. It can be the app, a stack, or a user's construct. */
 export class ScopeSettings {

@@ -5,7 +5,6 @@ import { DEFAULT_LOCK_FILE, Lock, objectUrl, readLock, requirementsOf } from "..
 import { attach } from "../../core/attach";
 import { checkLater } from "../../core/check-later";
 import { COMMAND } from "../../core/command";
-import { sharedSymbol } from "../../core/copies";
 import { ConfigurationError, ErrorDetails } from "../../core/errors";
 import { App, Lazy, TerraformLocal, TerraformStack } from "../../core/terraform";
 import { hasToken } from "../../core/tokens";
@@ -33,7 +32,7 @@ export interface SoftwareMirrorProps {
 /** A new stack lacks dozens of entries. */
 const TITLES_SHOWN = 5;
 
-const STATE = sharedSymbol("StackMirror");
+const STATE = Symbol("StackMirror");
 
 /** The `SoftwareMirror` of a stack, wherever it is in the stack's tree. */
 class StackMirror {

@@ -1,6 +1,5 @@
 import { Construct } from "constructs";
 import { stagesIn } from "../../contracts/voters/stages";
-import { shareWithCopies } from "../../core/copies";
 import { ITerraformIterator, ref, TerraformResource, Token } from "../../core/terraform";
 import { ScriptOptions } from "../../in-place-update/preamble";
 import { MachineAccess } from "../../remote/machine-access";
@@ -30,10 +29,6 @@ export interface BootStepProps {
  * next one starts. So all boot steps run before it, and at the same time.
  */
 export class BootStep extends RemoteStep {
-  static {
-    shareWithCopies(this, "BootStep");
-  }
-
   public constructor(scope: Construct, { access, target, instance, instanceId, script, volumes, forEach }: BootStepProps) {
     const { _healthSeconds: healthSeconds } = access;
     super(scope, "boot", {

@@ -1,7 +1,6 @@
 import { Construct, IConstruct } from "constructs";
 import { BACKUP_TAG } from "../../contracts/stack/backup-tag";
 import { DataAwsCallerIdentity, DataAwsPartition, DlmLifecyclePolicy, IamRole, IamRolePolicy } from "../../core/aws";
-import { shareWithCopies } from "../../core/copies";
 import { Duration } from "../../core/duration";
 import { lastingAddr, lastingPath } from "../../core/lasting-path";
 import { Lazy, TerraformStack } from "../../core/terraform";
@@ -79,10 +78,6 @@ interface ExecutionRole {
 
 /** The snapshot policy of a group of machines, and its role. */
 export class Backup extends Construct {
-  static {
-    shareWithCopies(this, "Backup");
-  }
-
   public readonly intervalHours: number;
   public readonly policyId: string;
 

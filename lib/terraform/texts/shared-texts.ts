@@ -5,8 +5,6 @@ import { programName } from "../../bundler/program";
 import type { StackBlocks } from "../../contracts/stack/pool-locals";
 import { textExpression, TEXTS } from "../../contracts/stack/text-locals";
 import { attach } from "../../core/attach";
-import { checkLater } from "../../core/check-later";
-import { sharedSymbol } from "../../core/copies";
 import { lastingPathInStack } from "../../core/lasting-path";
 import { ref, TerraformLocal, TerraformResource, TerraformStack, Token } from "../../core/terraform";
 import { ANY_TOKEN, NUMBER_TOKEN } from "../../core/tokens";
@@ -39,17 +37,7 @@ interface Place {
   readonly kind: Kind;
 }
 
-const STATE = sharedSymbol("SharedTexts");
-
-const OLD_COPY = {
-  what: "the stack has constructs from a second copy of mesos-constructs 0.5.0, which would erase the texts of this copy",
-  fix: "find that copy with `npm ls mesos-constructs`, and upgrade it",
-};
-
-/** Version 0.5.0 kept this class under a private symbol. */
-function hasTextsOfOldCopy(stack: TerraformStack): boolean {
-  return Object.getOwnPropertySymbols(stack).some(({ description }) => description === "SharedTexts");
-}
+const STATE = Symbol("SharedTexts");
 
 /** Stores each long text of a stack once. It changes only the blocks and the arguments that the library's constructs name. */
 export class SharedTexts {
@@ -65,7 +53,6 @@ export class SharedTexts {
 
   private constructor(stack: TerraformStack) {
     JsonPasses.of(stack).set("shared texts", (json) => this.store(json));
-    checkLater(stack, () => ({ errors: hasTextsOfOldCopy(stack) ? [OLD_COPY] : [] }));
   }
 
   /** Declares that the machines below this construct are similar. */

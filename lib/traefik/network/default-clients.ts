@@ -1,11 +1,10 @@
 import { Construct, IConstruct } from "constructs";
 import { attach } from "../../core/attach";
-import { sharedSymbol } from "../../core/copies";
 import { guardTraefikClients } from "../../migrations/traefik-clients";
 import { ClusterNetwork } from "../../network/cluster-network";
 import { INodes } from "../../nodes/nodes";
 
-const STATE = sharedSymbol("NetworkGuests");
+const STATE = Symbol("NetworkGuests");
 
 /** The scopes of an app whose network belongs to somebody else. Their Traefiks admit no network by default. */
 export class NetworkGuests {

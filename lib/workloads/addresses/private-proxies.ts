@@ -1,5 +1,4 @@
 import { attach } from "../../core/attach";
-import { sharedSymbol } from "../../core/copies";
 import { IMesosMasters } from "../../mesos/cluster";
 import { INodes } from "../../nodes/nodes";
 
@@ -13,7 +12,7 @@ export interface PrivateProxy {
   applicationsAt(host: string): string[];
 }
 
-const STATE = sharedSymbol("PrivateProxies");
+const STATE = Symbol("PrivateProxies");
 
 /** Lets the checks of applications, pods, and jobs recognize the private routes of their cluster. */
 export class PrivateProxies {

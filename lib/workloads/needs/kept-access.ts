@@ -1,7 +1,6 @@
 import { Construct } from "constructs";
 import { RECORD_NAME } from "../../contracts/stack/record-name";
 import { attach } from "../../core/attach";
-import { sharedSymbol } from "../../core/copies";
 import { TerraformLocal, TerraformResource } from "../../core/terraform";
 import { hasToken } from "../../core/tokens";
 import { IMesosAgentPool, IMesosMasters } from "../../mesos/cluster";
@@ -16,7 +15,7 @@ import { lazyValue } from "../../terraform/template";
 import { escapeTemplate } from "../../terraform/template-text";
 import type { TaskNeeds } from "./task-needs";
 
-const STATE = sharedSymbol("KeptAccess");
+const STATE = Symbol("KeptAccess");
 const KIND = "access of tasks";
 
 /**

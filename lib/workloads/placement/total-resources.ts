@@ -1,7 +1,6 @@
 import { Construct } from "constructs";
 import { attach } from "../../core/attach";
 import { checkLater } from "../../core/check-later";
-import { sharedSymbol } from "../../core/copies";
 import { TerraformStack } from "../../core/terraform";
 import { warn } from "../../core/warnings";
 import { IMesosAgentPool, IMesosMasters } from "../../mesos/cluster";
@@ -25,7 +24,7 @@ interface Shortage {
   readonly text: string;
 }
 
-const STATE = sharedSymbol("ResourceDemand");
+const STATE = Symbol("ResourceDemand");
 
 /** The applications of all frameworks that share the agents of a cluster. */
 class ResourceDemand {

@@ -1,13 +1,12 @@
 import { IConstruct } from "constructs";
 import { attach } from "../../core/attach";
-import { sharedSymbol } from "../../core/copies";
 import { Aspects, TerraformResource, TerraformStack } from "../../core/terraform";
 import { SecretReference } from "../../machine/secrets/secret";
 import { addDependency } from "../../terraform/dependencies";
 import { comparable } from "../../terraform/references";
 import { locationOf } from "./allowed-secrets";
 
-const STATE = sharedSymbol("StoredValues");
+const STATE = Symbol("StoredValues");
 
 /** For each type of resource that stores a value, the input that says where. */
 const LOCATIONS: Readonly<Record<string, string | undefined>> = {

@@ -1,6 +1,5 @@
 import { Construct } from "constructs";
 import { attach } from "../../../core/attach";
-import { sharedSymbol } from "../../../core/copies";
 import { Asset } from "../../../record/asset";
 import { local } from "../../../record/comparison";
 import { lossName } from "../../../record/consent";
@@ -9,7 +8,7 @@ import { refuseInterruption } from "../../../record/interruption";
 import { Condition, StackRecord } from "../../../record/stack-record";
 import { Workload } from "../placement/workload";
 
-const STATE = sharedSymbol("HostGuard");
+const STATE = Symbol("HostGuard");
 const KIND = "hosts of an application";
 
 interface Application {
