@@ -1,4 +1,5 @@
 import { basename } from "node:path";
+import { Goldens } from "./support/golden";
 import { filesIn, read } from "./support/manual";
 
 const PROGRAM_OR_UNIT =
@@ -11,8 +12,8 @@ test("the page on booting explains each program and unit of the golden machines 
   const explained = [...read("docs/boot.md").matchAll(/`([\w./*-]+)`/g)].map(
     ([, name]) => new RegExp(`^${basename(name).replaceAll("*", ".+")}$`),
   );
-  const sources = [...filesIn("test/golden"), ...filesIn("lib")].filter((path) => /\.(txt|ts)$/.test(path));
-  const paths = sources.flatMap((path) => read(path).match(PROGRAM_OR_UNIT) ?? []);
+  const sources = filesIn("lib").filter((path) => path.endsWith(".ts"));
+  const paths = [new Goldens().text, ...sources.map((path) => read(path))].flatMap((text) => text.match(PROGRAM_OR_UNIT) ?? []);
   const names = new Set(paths.map((path) => basename(path).replace(/\.(service|timer|path)$/, "")));
 
   expect(names).toContain("write-secrets");

@@ -1,21 +1,24 @@
 import { readdirSync } from "node:fs";
-import { dirname, join } from "node:path";
+import { join } from "node:path";
 import { SynthesizedCluster } from "../lib/testing";
-import { expectGolden, GOLDEN, unusedPrograms } from "./support/golden";
+import { Goldens } from "./support/golden";
 import { SCENARIOS } from "./support/scenarios";
 import { EXAMPLES, stacksOf } from "./support/scenarios/examples";
 
+const goldens = new Goldens();
+
+afterAll(() => goldens.save(Object.keys(SCENARIOS)));
+
 test.each(Object.entries(SCENARIOS))("the machines of %s", (name, stack) => {
-  expectGolden(name, SynthesizedCluster.fromStack(...stacksOf(stack())));
+  goldens.expect(name, SynthesizedCluster.fromStack(...stacksOf(stack())));
 });
 
 test("every golden cluster has its scenario", () => {
-  const files = readdirSync(GOLDEN, { recursive: true, encoding: "utf8" }).filter((path) => path.endsWith(".txt"));
-  expect([...new Set(files.map(dirname))].sort()).toEqual(Object.keys(SCENARIOS).sort());
+  expect(goldens.clusters).toEqual(Object.keys(SCENARIOS).sort());
 });
 
-test("every golden program is on a machine", () => {
-  expect(unusedPrograms()).toEqual([]);
+test("the golden files hold each text once, and only the texts of machines", () => {
+  expect(goldens.outdatedFiles()).toEqual([]);
 });
 
 test("every example in TypeScript is golden", () => {

@@ -1,8 +1,7 @@
-import { readdirSync, readFileSync } from "fs";
-import { join } from "path";
 import * as mesos from "../../lib";
 import { pythonProgram } from "../../lib/bundler/program";
 import { newStack, Synthesized } from "../support/cluster";
+import { Goldens } from "../support/golden";
 import { ENTRY_POINTS } from "../support/programs/entry-points";
 import { removalsOf, scriptIn, scriptParts, withPlainReferences } from "../support/steps/run-step";
 import { checked } from "./check";
@@ -63,11 +62,7 @@ test("the steps of a stack send the inputs of the contracts", () => {
 });
 
 describe("the golden machines have the settings of the contracts", () => {
-  const folder = join(__dirname, "../golden");
-  const text = readdirSync(folder, { recursive: true, encoding: "utf8" })
-    .filter((path) => path.endsWith(".txt"))
-    .map((path) => readFileSync(join(folder, path), "utf8"))
-    .join("\n");
+  const { text } = new Goldens();
 
   test.each([
     ["installed.scaling.lifecycle", /\/lifecycle\.json:\s+(\{.*)/g],

@@ -1,7 +1,9 @@
-import { cpSync, existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from "fs";
-import { join } from "path";
+import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import fc from "fast-check";
 import { SynthesizedCluster } from "../../lib/testing";
-import { expectGolden, unusedPrograms } from "../support/golden";
+import { Goldens } from "../support/golden";
+import { applyPatch, patchOf } from "../support/golden/patch";
 import { temporaryFolder } from "../support/tools";
 import { bookStack } from "./book-stack";
 
@@ -9,19 +11,23 @@ const cluster = SynthesizedCluster.fromStack(bookStack());
 const folder = temporaryFolder();
 const golden = join(folder, "golden");
 const machine = join(golden, "book/centos7070.txt");
+const program = join(golden, "texts/mount-data-volume/book-agent-####.txt");
 
-const compare = () => expectGolden("book", cluster, golden);
+const compare = () => new Goldens(golden).expect("book", cluster);
 const update = () => {
+  const goldens = new Goldens(golden);
   process.env.UPDATE_GOLDEN = "1";
   try {
-    compare();
+    goldens.expect("book", cluster);
   } finally {
+    goldens.save(["book"]);
     delete process.env.UPDATE_GOLDEN;
   }
 };
 const edit = (path: string, change: (text: string) => string) => writeFileSync(path, change(readFileSync(path, "utf8")));
 
 beforeAll(() => {
+  mkdirSync(golden);
   expect(update).toThrow("golden files written");
   cpSync(golden, join(folder, "written"), { recursive: true });
 });
@@ -30,31 +36,30 @@ beforeEach(() => {
   cpSync(join(folder, "written"), golden, { recursive: true });
 });
 
-test("accepts the written files, which contain each program once", () => {
+test("accepts the written files, which contain each text once", () => {
   expect(compare).not.toThrow();
-  expect(readdirSync(join(golden, "programs"))).toEqual([
-    expect.stringMatching(/^mesos-agent-identity-[0-9a-f]{8}$/),
-    expect.stringMatching(/^mesos-constructs-gpgv-[0-9a-f]{8}$/),
-    expect.stringMatching(/^mesos-handover-[0-9a-f]{8}$/),
-    expect.stringMatching(/^mesos-keep-alive-[0-9a-f]{8}$/),
-    expect.stringMatching(/^mesos-launcher-[0-9a-f]{8}$/),
-    expect.stringMatching(/^mesos-log-limit-[0-9a-f]{8}$/),
-    expect.stringMatching(/^mesos-output-limit-[0-9a-f]{8}$/),
-    expect.stringMatching(/^mount-data-volume-[0-9a-f]{8}$/),
-  ]);
-  expect(readFileSync(machine, "utf8")).toMatch(
-    /^ {2}\/usr\/local\/sbin\/mount-data-volume \(0755\): see programs\/mount-data-volume-[0-9a-f]{8}$/m,
-  );
+  expect(new Goldens(golden).outdatedFiles()).toEqual([]);
+  expect(readdirSync(join(golden, "texts/mount-data-volume"))).toEqual(["book-agent-####.txt"]);
+  expect(readFileSync(machine, "utf8")).toContain("/mount-data-volume (0755): see texts/mount-data-volume/book-agent-####.txt\n");
+  expect(readFileSync(join(golden, "book/centos7071.txt"), "utf8")).toMatch(/^Like book\/centos7070\.txt, except:\n/);
 });
 
 test("fails with the lines that differ", () => {
   edit(machine, (text) => text.replace("/etc/mesos-master/quorum: 2", "/etc/mesos-master/quorum: 3"));
-  expect(compare).toThrow(/golden files differ \(.*\): book\/centos7070\.txt\n[^]*- .*quorum: 3[^]*\+ .*quorum: 2/);
+  expect(compare).toThrow(/golden files differ \(.*\): book\/centos7070\.txt[^]*- .*quorum: 3[^]*\+ .*quorum: 2/);
+});
+
+test("a changed byte of a shared text fails with its line, and not with the whole text", () => {
+  edit(program, (text) => text.replace("#!/", "#! /"));
+  expect(compare).toThrow(/- .*#! .*\n.*\+ .*#!/);
+  expect(compare).not.toThrow(/mkfs/);
 });
 
 test("fails if a file is missing", () => {
   rmSync(join(golden, "book/cluster.txt"));
   expect(compare).toThrow(/cluster\.txt[^]*no such file/);
+  rmSync(program);
+  expect(compare).toThrow("texts/mount-data-volume/book-agent-####.txt is missing");
 });
 
 test("fails if there is a file of a removed machine", () => {
@@ -63,14 +68,19 @@ test("fails if there is a file of a removed machine", () => {
 });
 
 test("fails after it updates files, and accepts them then", () => {
-  edit(machine, () => "");
+  edit(join(golden, "book/cluster.txt"), () => "");
   writeFileSync(join(golden, "book/gone-1.txt"), "");
-  expect(update).toThrow("golden files written, review them and run again:\nbook/centos7070.txt\nbook/gone-1.txt");
+  expect(update).toThrow("golden files written, review them and run again:\nbook/cluster.txt\nbook/gone-1.txt");
   expect(existsSync(join(golden, "book/gone-1.txt"))).toBe(false);
   expect(compare).not.toThrow();
 });
 
-test("finds unused programs", () => {
-  writeFileSync(join(golden, "programs/old-01234567"), "");
-  expect(unusedPrograms(golden)).toEqual(["old-01234567"]);
+test("finds a text that no machine has", () => {
+  writeFileSync(join(golden, "texts/unused"), "");
+  expect(new Goldens(golden).outdatedFiles()).toEqual(["texts/unused"]);
+});
+
+test("a patch gives the exact text, also if lines repeat", () => {
+  const lines = fc.array(fc.constantFrom("", "a", "+b", "-c", " d"), { maxLength: 20 });
+  fc.assert(fc.property(lines, lines, (base, text) => void expect(applyPatch(base, patchOf(base, text))).toEqual(text)));
 });
