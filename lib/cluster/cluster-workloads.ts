@@ -3,8 +3,8 @@ import { ConfigurationError } from "../core/errors";
 import { markAsLibraryConstruct } from "../core/lasting-path";
 import { MarathonApplication } from "../marathon";
 import { MetronomeJob } from "../metronome";
-import { completedSettingsOf, markAddedApplication } from "../migrations/application-defaults";
-import { guardApplication, guardJob } from "./changed-defaults";
+import { markAddedApplication } from "../migrations/application-defaults";
+import { guardApplicationName, guardJobName } from "../migrations/renamed-parts";
 import { applicationProps, ClusterApplicationOptions } from "./cluster-application";
 import { IMesosCluster } from "./cluster-interface";
 import { ClusterJobOptions, jobProps } from "./cluster-job";
@@ -54,9 +54,8 @@ export function createApplication(
   const props = applicationProps(path, nameIn(scope, id), options);
   const application = new MarathonApplication(scope, id, { ...props, marathon: cluster.marathon });
   markAddedApplication(application, options);
-  // Version 0.5.0 added `inStack()`.
   if (scope === cluster) {
-    guardApplication(application, options, completedSettingsOf(application));
+    guardApplicationName(application, options);
   }
   return application;
 }
@@ -67,7 +66,7 @@ export function createJob(scope: Construct, id: string, cluster: MesosCluster, o
   const props = jobProps(path, nameIn(scope, id), options);
   const job = new MetronomeJob(scope, id, { ...props, metronome: cluster.metronome });
   if (scope === cluster) {
-    guardJob(job, options, props);
+    guardJobName(job, options);
   }
   return job;
 }

@@ -6,16 +6,17 @@ import { MarathonApplication, MarathonService } from "../marathon";
 import { MesosAgentPool, MesosAgentPoolOptions, MesosMasters } from "../mesos";
 import { ClusterNames } from "../mesos/masters/cluster-prefix";
 import { MetronomeJob, MetronomeService } from "../metronome";
+import { guardAgentBackups } from "../migrations/agent-backups";
 import { markPartOfMesosCluster } from "../migrations/cluster-parts";
+import { guardHostnames, guardJenkinsName } from "../migrations/renamed-parts";
 import { MesosMetrics, MetricsDestination } from "../monitoring";
 import { ClusterNetwork, IClusterNetwork } from "../network";
-import { MachineDefaults, NodeGroup } from "../nodes";
+import { DefaultSetting, MachineDefaults, NodeGroup } from "../nodes";
 import { DockerEngine } from "../packages";
 import { MesosTeam } from "../teams";
 import { TraefikDiscovery } from "../traefik";
 import { NetworkGuests } from "../traefik/network/default-clients";
 import { ZooKeeperEnsemble } from "../zookeeper";
-import { guardAgentBackups, guardHostnames, guardJenkins } from "./changed-defaults";
 import { ClusterApplicationOptions } from "./cluster-application";
 import { checkClusterProps } from "./cluster-checks";
 import { ClusterTeamOptions, IMesosCluster, MesosClusterAttributes } from "./cluster-interface";
@@ -190,13 +191,14 @@ export class MesosCluster extends Construct implements IMesosCluster {
       masters: this.masters,
     });
     guardHostnames(jenkins, options, (name) => this.hostnamePrefix(name));
-    guardJenkins(jenkins, options);
+    guardJenkinsName(jenkins, options);
     return markPartOfMesosCluster(jenkins);
   }
 
   private createMachineDefaults(): MachineDefaults {
     const { machineDefaults = {} } = this.props;
-    guardAgentBackups(this, machineDefaults);
+    const inheritsBackup = machineDefaults.ignoreDefaults?.includes(DefaultSetting.BACKUP) !== true;
+    guardAgentBackups(this, machineDefaults.backup, inheritsBackup ? MachineDefaults.of(this).backup : undefined);
     return markPartOfMesosCluster(new MachineDefaults(this, "Defaults", machineDefaults));
   }
 

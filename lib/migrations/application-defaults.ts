@@ -3,9 +3,9 @@ import { IConstruct } from "constructs";
 import { attach } from "../core/attach";
 import { Duration } from "../core/duration";
 import { TerraformStack } from "../core/terraform";
-import type { ChangedDefault } from "../record/upgrade-guard";
 import { isHttpCheck } from "../settings/http-check";
 import { isLatest } from "../settings/image-tags";
+import type { ChangedDefault } from "./changed-default";
 import { hadSecurity, Masters } from "./hardened-masters";
 import { guardOldDefault, isPartOfMesosCluster } from "./old-defaults";
 
@@ -59,16 +59,10 @@ class Marks {
 
   /** The options of `addApplication()`. */
   public readonly added = new Map<IConstruct, Settings>();
-  public readonly completed = new Map<IConstruct, Settings>();
   /** The Marathons without `resilientApplications`. */
   public readonly unset = new Set<IConstruct>();
   /** The Marathons with an application in their own stack. */
   public readonly used = new Set<IConstruct>();
-}
-
-/** The settings of an application with today's defaults, for the guards of earlier versions. */
-export function completedSettingsOf<Completed extends object>(application: IConstruct): Completed {
-  return Marks.of(application).completed.get(application) as Completed;
 }
 
 /** @param options what the program passed to `addApplication()` */
@@ -98,8 +92,7 @@ export function guardApplicationDefaults(
   marathon: IConstruct & { readonly masters: Masters },
   application: Application,
 ): void {
-  const { given, options, isFromFile, leavesHostNetwork } = application;
-  Marks.of(owner).completed.set(owner, options);
+  const { given, isFromFile, leavesHostNetwork } = application;
   // An application of a different stack must not change Marathon's, and can be deployed without it.
   const isBesideMarathon = TerraformStack.of(owner) === TerraformStack.of(marathon);
   if (isBesideMarathon) {

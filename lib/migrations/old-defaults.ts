@@ -4,8 +4,8 @@ import { attach } from "../core/attach";
 import { TerraformResource, TerraformStack } from "../core/terraform";
 import { HAS_NO_VERSION, refuseDowngrades } from "../record/deployed-version";
 import { StackRecord } from "../record/stack-record";
-import { ChangedDefault, ChangedDefaults, refuseChangedDefaults } from "../record/upgrade-guard";
 import { lazyValue } from "../terraform/template";
+import { ChangedDefault, ChangedDefaults, refuseChangedDefaults } from "./changed-default";
 
 export { isPartOfMesosCluster } from "./cluster-parts";
 

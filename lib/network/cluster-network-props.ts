@@ -64,7 +64,7 @@ export interface ClusterNetworkProps {
    * Whether machines reach S3 through a free gateway endpoint, instead of the NAT gateways. Bucket policies must then allow `aws:SourceVpc`,
    * because the requests no longer come from the NAT gateways' addresses.
    *
-   * @default - true, unless the app has its own gateway endpoint for S3, or an older version of the library created the VPC
+   * @default - true, unless the app has its own gateway endpoint for S3, or the VPC was created without the tag `mesos-constructs:s3-endpoint`
    */
   readonly s3Endpoint?: boolean;
 

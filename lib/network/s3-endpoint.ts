@@ -1,14 +1,11 @@
 import { Construct } from "constructs";
 import { Vpc, VpcEndpoint } from "../core/aws";
 import { Lazy, ref, TerraformResource, Token } from "../core/terraform";
+import { markNewVpc } from "../migrations/vpc-routes";
 import { addDependency, terraformAddress } from "../terraform/dependencies";
-import { MAX_TAGS } from "../terraform/tags";
 import { ZoneSubnets } from "./zone-subnets";
 
 const ID = "S3GatewayEndpoint";
-
-/** Only VPCs that were created with this tag have it, because Terraform ignores its changes. */
-const NEW_VPC = "mesos-constructs:s3-endpoint";
 
 export interface S3EndpointProps {
   readonly vpc: Vpc;
@@ -19,22 +16,14 @@ export interface S3EndpointProps {
   readonly tags: Record<string, string>;
 }
 
-/**
- * Routes the private subnets' requests to S3 past the NAT gateways, which bill them.
- *
- * By default, a VPC of an older version gets no routes. It can have an endpoint already, and bucket policies can name its NAT addresses.
- */
+/** Routes the private subnets' requests to S3 past the NAT gateways, which bill them. */
 export function addS3Endpoint(network: Construct, { vpc, region, zones, isWanted, tags }: S3EndpointProps): void {
-  // A VPC without room for the tag counts as an older one.
-  if (Object.keys(vpc.tagsInput ?? {}).length < MAX_TAGS) {
-    vpc.tags = { ...vpc.tagsInput, [NEW_VPC]: "default" };
-  }
-  vpc.lifecycle = { ignoreChanges: [`tags["${NEW_VPC}"]`] };
+  const isRoutedByDefault = markNewVpc(vpc);
   if (isWanted === false) {
     return;
   }
   const tables = zones.map(({ routeTable }) => `${terraformAddress(routeTable)}.id`).join(", ");
-  const isRouted = isWanted ?? `can(${terraformAddress(vpc)}.tags["${NEW_VPC}"])`;
+  const isRouted = isWanted ?? isRoutedByDefault;
   const endpoint = new VpcEndpoint(network, ID, {
     vpcId: vpc.id,
     serviceName: `com.amazonaws.${region}.s3`,

@@ -6,7 +6,7 @@ import { newStack, Synthesized } from "../support/cluster";
 import { accepting } from "../support/steps/consent";
 import { inputOf, newCluster } from "./clusters";
 
-const { Duration, Size, TaskMetadata } = mesos;
+const { Duration, TaskMetadata } = mesos;
 
 /** What the plan of a stack from 0.4.0 would print. test/e2e/terraform/record/upgrade has the real plans. */
 function refusal(stack: TerraformStack): string {
@@ -22,62 +22,26 @@ function program(name: keyof typeof PROGRAMS, added = {}): TerraformStack {
 
 test("the printed properties and the printed consent each end the refusal", () => {
   const text = refusal(program("cluster"));
-  expect(Object.keys(printedCode(text))).toHaveLength(8);
+  expect(Object.keys(printedCode(text))).toHaveLength(6);
   expect(refusal(program("cluster", printedProperties(text)))).toBe("");
   expect(accepting(/LOSS=(.*)/.exec(text)?.[1].split(",") ?? [], () => refusal(program("cluster")))).toBe("");
 });
 
-test("the printed properties give the definitions of 0.4.0", () => {
+test("the printed properties keep the ID of a renamed application", () => {
   const stack = newStack();
   new mesos.MachineDefaults(stack, "Defaults", { access: mesos.MachineAccess.ssh({ strictHostKeyChecking: false }) });
   PROGRAMS.cluster(mesos, stack, printedProperties(refusal(program("cluster"))));
-  const { definition: mailer } = inputOf(stack, "Cluster/Mailer");
-  expect(mailer).toMatchObject({ instances: 1, healthChecks: [{ intervalSeconds: 60 }] });
-  expect(mailer.healthChecks[0].timeoutSeconds ?? 20).toBe(20);
-  const { definition: orders } = inputOf(stack, "Cluster/Orders");
-  expect(orders).toMatchObject({ id: "/orders", container: { docker: { forcePullImage: false } } });
-  expect(orders.env ?? {}).toEqual({});
+  expect(inputOf(stack, "Cluster/Orders").definition.id).toBe("/orders");
 });
 
-test("a refusal names only the applications, jobs, and pools whose meaning has changed", () => {
-  const { stack, cluster } = newCluster({ trial: true, agents: { imageProviders: [mesos.ImageProvider.DOCKER] } });
-  const volumes = [{ containerPath: "data", persistent: { size: Size.gibibytes(1) } }];
-  const applications: Record<string, mesos.ClusterApplicationOptions> = {
-    ShortForm: { cmd: "serve", healthCheckPath: "/" },
-    OwnValues: { cmd: "serve", instances: 2, healthChecks: [{ path: "/", interval: Duration.seconds(30) }] },
-    OwnVariables: { image: "shop:1", port: 80, env: { HOST: "::", PORT: "80" } },
-    OwnPull: { image: "worker", forcePullImage: true },
-    Database: { image: "postgres", port: 5432, routes: [], container: { volumes } },
-    Loop: { cmd: "while true; do date; sleep 5; done", routes: [] },
-    SlowStart: { cmd: "sleep 5 && exec serve", routes: [] },
-    LongLife: { cmd: "date; sleep 600", routes: [] },
-    ShortWatch: { cmd: "date; sleep 30", routes: [], timeout: Duration.seconds(40) },
-    SlowExit: { cmd: "serve; sleep 5", healthCheckPath: "/" },
-    Accepted: { image: "shop:1", port: 80, overrideHostAndPort: true },
-    Official: { image: "nginx:1.27", port: 80 },
-    Configured: { image: "nginx:1.27", port: 80, cmd: "exec /templates/start" },
-    Derived: { image: "nginx-shop:1", port: 80 },
-    Limited: { cmd: "timeout 50 work", routes: [] },
-    Brief: { cmd: "date; sleep 1", routes: [] },
-    LongForm: { container: { docker: { image: "worker:latest" } } },
-    TcpCheck: { cmd: "serve", routes: [], healthChecks: [{ protocol: mesos.MarathonHealthCheckProtocol.MESOS_TCP }] },
-  };
-  Object.entries(applications).forEach(([id, options]) => cluster.addApplication(id, options));
-  cluster.addJob("Pinned", { image: "report:1" });
-  cluster.addJob("Ucr", { ucr: { image: "report" } });
+test("a refusal names no workload with its first name, and only the pools whose hop limit changes", () => {
+  const { stack, cluster } = newCluster({ trial: true });
+  cluster.addApplication("Shop", { image: "shop", port: 80, healthChecks: [{ path: "/" }] });
+  cluster.addJob("Report", { image: "report" });
   cluster.addAgentPool("OwnLimit", { taskMetadata: TaskMetadata.ALLOWED, httpPutResponseHopLimit: 2 });
   cluster.addAgentPool("Elastic", { taskMetadata: TaskMetadata.ALLOWED, scaling: mesos.AgentScaling.between(1, 2) });
 
-  expect(printedCode(refusal(stack))).toEqual({
-    "Cluster/Configured": ["overrideHostAndPort: false"],
-    "Cluster/Derived": ["overrideHostAndPort: false"],
-    "Cluster/Limited": ["timeout: Duration.seconds(75)"],
-    "Cluster/Brief": ['cmd: "while true; do ...; done" // around its command'],
-    "Cluster/LongForm": ["forcePullImage: false // in container.docker"],
-    "Cluster/TcpCheck": ["interval: Duration.seconds(60) // in each HTTP or TCP check without an interval"],
-    "Cluster/Ucr": ["forcePull: false // in ucr"],
-    "Cluster/Elastic/Nodes": ["httpPutResponseHopLimit: 1"],
-  });
+  expect(printedCode(refusal(stack))).toEqual({ "Cluster/Elastic/Nodes": ["httpPutResponseHopLimit: 1"] });
 });
 
 test.each<[mesos.BackupProps, Record<string, string[]>]>([

@@ -206,8 +206,6 @@ test("uses only the public API of its parts", () => {
 
   // The index of a folder exports its public names. Folders without public constructs are no parts.
   expect(source.match(/from "\.\.\/(?!(contracts|core|migrations|properties|settings|terraform)\/)[\w-]+\/.*/g)).toEqual([
-    // This is no part. It knows only what version 0.5.0 of this library changed.
-    'from "../record/upgrade-guard";',
     // These pure functions decide whether an image gets PORT and HOST.
     'from "../marathon/applications/application-kind";',
     'from "../marathon/applications/short-forms";',

@@ -33,7 +33,6 @@ import { addToRouting } from "./routes/proxies";
 import { MarathonRoute } from "./routes/route-options";
 import { addToTcpServers, unconnectedHosts } from "./routes/tcp-hosts";
 import { checkTcp } from "./routes/tcp-routes";
-import { guardShortLives } from "./short-lives";
 
 /** Options for deploying an application, a group, or a pod. */
 export interface MarathonDeploymentOptions {
@@ -210,11 +209,6 @@ export function deploy(
     Object.fromEntries(parts.map((part) => [part.id, kind === "pods" ? [] : listedUrlsOf(api, part.workload)]));
   addUrlsToOutput(scope, api, addresses);
   api.zoneGuard?.add(scope, parts);
-  guardShortLives(
-    scope,
-    parts.map((part) => part.definition),
-    seconds,
-  );
 
   parts.flatMap(({ completed }) => completed ?? []).forEach((completed) => guardDefaults(scope, marathon, api, completed));
 

@@ -1,5 +1,5 @@
+import { guardContainerRole } from "../../migrations/bridged-containers";
 import { INodes } from "../../nodes/nodes";
-import { UpgradeGuard } from "../../record/upgrade-guard";
 import type { MesosAgentPoolProps } from "../agents/mesos-agent-pool-props";
 import type { IMesosAgentPool, IMesosMasters } from "../cluster";
 import { defaultTaskMetadata } from "./task-firewall";
@@ -17,9 +17,7 @@ export function openMetadataToContainers(nodes: INodes, props: MesosAgentPoolPro
   const formerLimit = aws.hopLimit;
   aws.setDefaultHopLimit(2);
   if (aws.hopLimit !== formerLimit && aws.spec.httpTokens === "required") {
-    UpgradeGuard.of(nodes).add(nodes, () => [
-      { effect: "give the machine's IAM role to containers in a bridge network", property: "httpPutResponseHopLimit: 1" },
-    ]);
+    guardContainerRole(nodes);
   }
 }
 

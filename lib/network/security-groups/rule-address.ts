@@ -2,13 +2,13 @@ import { lastingPath } from "../../core/lasting-path";
 import { stableDigest } from "../../core/stable-digest";
 import { TerraformResource } from "../../core/terraform";
 import { TOKEN } from "../../core/tokens";
+import { moveRuleFromPath } from "../../migrations/rule-addresses";
 import { elementOf } from "../../terraform/reference-sources";
 import { Reference, referenceOf } from "../../terraform/references";
 import type { Port } from "./port";
 
 /**
  * Gives a new rule a Terraform address that depends only on its ends and its port, so that any caller can leave or get a different ID.
- * A `moved` block takes a deployed rule from the address that its construct's path gives it.
  *
  * @param ends the source and the target, each the ID of a security group or an IPv4 block
  */
@@ -21,9 +21,8 @@ export function nameAfterEnds(rule: TerraformResource, ends: readonly string[], 
 
   const names = ends.map((end) => end.replace(TOKEN, (token) => lastingName(referenceOf(token) as Reference)));
   const digest = stableDigest(JSON.stringify(names)).slice(0, 16);
-  const formerAddress = `${rule.terraformResourceType}.${rule.cdktfStack.getLogicalId(rule)}`;
   rule.overrideLogicalId(`connection_${portName(port)}_${digest}`);
-  rule.moveFromId(formerAddress);
+  moveRuleFromPath(rule);
 }
 
 export function portName(port: Port): string {

@@ -7,11 +7,11 @@ import { OutboundSettings } from "../../machine/outbound";
 import { fillPlaceholders } from "../../machine/placeholders";
 import { SecretReference } from "../../machine/secrets/secret";
 import { watchInstances } from "../../migrations/stack-age";
+import { UpgradeGuard } from "../../migrations/upgrade-guard";
 import { IClusterNetwork } from "../../network/cluster-network";
 import { networkContextOf } from "../../network/network-context";
 import { Connections } from "../../network/security-groups/connections";
 import { DeletionProtection } from "../../record/deletion-protection";
-import { UpgradeGuard } from "../../record/upgrade-guard";
 import { RemoteTarget } from "../../remote/management-host";
 import { followNetwork } from "../../terraform/aws-provider";
 import { checkTags } from "../../terraform/tags";
@@ -113,9 +113,9 @@ export class AwsMachines {
     DeletionProtection.of(this.nodes).addMachines(() =>
       machines.flatMap(({ resource, volumes }) => [resource, ...[...volumes.values()].map(({ volume }) => volume)]),
     );
-    watchInstances(this.nodes, () => machines[0].hasOldInstance);
+    watchInstances(this.nodes, () => machines[0].lacksSystemTag);
     UpgradeGuard.of(this.nodes).addEvidence({
-      hasOldInstance: () => machines[0].hasOldInstance,
+      hasOldInstance: () => machines[0].lacksSystemTag,
       platformRecord: this.spec.options.access && new InstanceGuard(this.nodes, this).record,
     });
   }

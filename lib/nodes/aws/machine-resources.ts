@@ -4,6 +4,7 @@ import { checkLater } from "../../core/check-later";
 import { Fn, ref, ResourceTerraformIterator, TerraformIterator, TerraformResource, Token } from "../../core/terraform";
 import { ScriptOptions } from "../../in-place-update/preamble";
 import { placeholder, volumeIdPlaceholder } from "../../machine/placeholders";
+import { INTERFACE_ARGUMENTS } from "../../migrations/instance-interfaces";
 import { HostRecords } from "../../network/dns/host-records";
 import { RemoteTarget } from "../../remote/management-host";
 import { RemoteScript } from "../../remote/remote-script";
@@ -153,8 +154,8 @@ export class MachineResources implements Machine {
     return this.props.each === undefined ? address : `values(${address})[0]`;
   }
 
-  /** Terraform expression that is true if an instance was created before version 0.5.0. Undefined if new instances lack the tag too. */
-  public get hasOldInstance(): string | undefined {
+  /** Terraform expression that is true if a deployed instance lacks the tag of its system. Undefined if new instances lack it too. */
+  public get lacksSystemTag(): string | undefined {
     const address = terraformAddress(this.resource);
     const instances = this.props.each === undefined ? `[${address}]` : address;
     const isTagged = this.resource.tagsInput?.[SYSTEM_TAG] !== undefined;
@@ -258,8 +259,7 @@ export class MachineResources implements Machine {
 /**
  * Version 6.10 of the provider has a new argument for the interface, and deprecates the old one.
  *
- * Deployed instances have the old argument in their state. Terraform ignores changes to both, so that an upgrade replaces no instance.
- * A new instance still gets the interface of the configuration, and a new interface still gets a new instance.
+ * Terraform ignores changes to both. A new instance still gets the interface of the configuration, and a new interface still gets a new instance.
  */
 function attachedInterface({ networkInterface, each }: MachineResourcesProps) {
   const networkInterfaceId = each === undefined ? networkInterface.id : eachItem("value.id");
@@ -267,7 +267,7 @@ function attachedInterface({ networkInterface, each }: MachineResourcesProps) {
     ? {
         primaryNetworkInterface: { networkInterfaceId },
         lifecycle: {
-          ignoreChanges: [...INSTANCE_IGNORE_CHANGES, "network_interface", "primary_network_interface"],
+          ignoreChanges: [...INSTANCE_IGNORE_CHANGES, ...INTERFACE_ARGUMENTS],
           replaceTriggeredBy: [`${terraformAddress(networkInterface)}${each === undefined ? "" : "[each.key]"}.id`],
         },
       }

@@ -1,9 +1,9 @@
 import { Construct } from "constructs";
 import { TerraformResource } from "../../core/terraform";
 import { isAcknowledged, warn } from "../../core/warnings";
+import { guardBootFromS3 } from "../../migrations/boot-from-s3";
 import { refuseInterruption } from "../../record/interruption";
 import { StackRecord } from "../../record/stack-record";
-import { UpgradeGuard } from "../../record/upgrade-guard";
 import { terraformAddress } from "../../terraform/dependencies";
 
 const WARNING = "own-role-reads-configuration";
@@ -21,12 +21,11 @@ export function requireReadableBoot(nodes: Construct, object: TerraformResource,
   warn(nodes, WARNING, `${problem}; allow ${PERMISSION}`);
 
   const confirmation = `Warnings.of(stack).acknowledge("${WARNING}");`;
-  // A launch template gets a new object with each change, so no plan shows which is the first. Version 0.5.0 made templates larger.
-  const change = {
-    effect: `be unable to boot unless its role has ${PERMISSION}`,
-    property: `${confirmation} // after you have allowed that`,
-  };
-  UpgradeGuard.of(nodes).add(nodes, () => (firstInstance() !== undefined || isAcknowledged(nodes, WARNING) ? [] : [change]));
+  guardBootFromS3(nodes, {
+    permission: PERMISSION,
+    confirmation,
+    isUnconfirmedTemplate: () => firstInstance() === undefined && !isAcknowledged(nodes, WARNING),
+  });
 
   StackRecord.of(nodes).require(() => {
     const instance = firstInstance();

@@ -1,10 +1,9 @@
-import { Construct, IConstruct } from "constructs";
+import { Construct } from "constructs";
 import { BACKUP_TAG } from "../../contracts/stack/backup-tag";
 import { DataAwsCallerIdentity, DataAwsPartition, DlmLifecyclePolicy, IamRole, IamRolePolicy } from "../../core/aws";
 import { Duration } from "../../core/duration";
 import { lastingAddr, lastingPath } from "../../core/lasting-path";
-import { Lazy, TerraformStack } from "../../core/terraform";
-import { UpgradeGuard } from "../../record/upgrade-guard";
+import { Lazy } from "../../core/terraform";
 import { checkValue, ValueType } from "../../settings/check-value";
 import { text } from "../../settings/value-types";
 import { addDependency } from "../../terraform/dependencies";
@@ -51,23 +50,6 @@ export function checkBackup(path: string, { interval, retention, executionRoleAr
   checkValue(path, { "backup.interval": interval }, INTERVAL);
   checkValue(path, { "backup.retention": retention }, RETENTION);
   checkValue(path, { "backup.executionRoleArn": executionRoleArn }, ROLE_ARN);
-}
-
-/**
- * Before version 0.5.0, the innermost `backup` replaced the outer ones, instead of only the fields that it sets.
- *
- * @param scope any construct that has machine options. Only one with a snapshot policy is affected
- */
-export function guardRetention(scope: IConstruct, innermost: BackupProps = {}, merged: BackupProps = {}): void {
-  const days = daysOf(merged.retention ?? DEFAULT_RETENTION);
-  const formerDays = daysOf(innermost.retention ?? DEFAULT_RETENTION);
-  if (days < formerDays && scope.node.scopes.some(TerraformStack.isStack)) {
-    const change = {
-      effect: `keep its snapshots for ${days === 1 ? "one day" : `${days} days`} instead of ${formerDays}`,
-      property: `retention: Duration.days(${formerDays}) // in backup`,
-    };
-    UpgradeGuard.of(scope).add(scope, () => (scope.node.tryFindChild(ID) instanceof Backup ? [change] : []));
-  }
 }
 
 interface ExecutionRole {

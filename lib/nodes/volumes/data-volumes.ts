@@ -2,6 +2,7 @@ import { Construct } from "constructs";
 import { EbsVolume, VolumeAttachment } from "../../core/aws";
 import { Size } from "../../core/size";
 import { TerraformElement, TerraformStack, Token } from "../../core/terraform";
+import { FORMER_VOLUME_NAMES } from "../../migrations/agent-volume-names";
 import { checkValue } from "../../settings/check-value";
 import { removedBlocks } from "../../terraform/removed-blocks";
 import { escapeTemplate } from "../../terraform/template-text";
@@ -9,7 +10,7 @@ import { WHOLE_GIBIBYTES } from "../aws/machine-spec";
 import { DataVolumeProps } from "./data-volume-props";
 import { checkVolume } from "./volume-limits";
 
-/** Device of each component's data volume, by the name of the volume in Terraform. Older attachments keep their devices from /dev/sdf on. */
+/** Device of each component's data volume, by the name of the volume in Terraform. Deployed attachments can have the devices from /dev/sdf on, and keep them. */
 export const DEVICES = {
   zookeeper: "/dev/sdj",
   "mesos-master": "/dev/sdk",
@@ -30,9 +31,6 @@ export type VolumeName = keyof typeof DEVICES;
 
 /** Users' volumes are named after their devices. Terraform can forget a removed volume only if the library still knows its name. */
 export const ADDITIONAL_VOLUMES = (Object.keys(DEVICES) as VolumeName[]).filter((name) => DEVICES[name] === `/dev/${name}`);
-
-/** Older versions named the volumes of agents after the service in their packages. */
-const FORMER_NAMES: Readonly<Record<string, VolumeName>> = { "mesos-slave": "mesos-agent" };
 
 /** A data volume for a component. The role defines its mount point, and the user its size and type. */
 export interface VolumeRequest {
@@ -111,7 +109,7 @@ export class DataVolumes extends TerraformElement {
   /** @param machine parent construct of the volumes */
   public constructor(private readonly machine: Construct) {
     super(machine, "data-volumes");
-    const names = [...Object.keys(DEVICES), ...Object.keys(FORMER_NAMES)];
+    const names = [...Object.keys(DEVICES), ...Object.keys(FORMER_VOLUME_NAMES)];
     this.resources = new Map(
       names.map((name) => [
         name,
@@ -127,7 +125,7 @@ export class DataVolumes extends TerraformElement {
     const moved: Array<Record<"from" | "to", string>> = [];
     const left: string[] = [];
     for (const [name, resources] of this.resources) {
-      const present = this.resources.get(FORMER_NAMES[name] ?? name) ?? [];
+      const present = this.resources.get(FORMER_VOLUME_NAMES[name] ?? name) ?? [];
       resources.forEach(({ address: from }, index) => {
         const { id, address: to } = present[index];
         if (this.machine.node.tryFindChild(id) === undefined) {

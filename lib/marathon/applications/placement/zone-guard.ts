@@ -112,7 +112,7 @@ export class ZoneGuard {
     const losesPool = `length(setsubtract(compact(split(",", entry.value)), ${JSON.stringify(this.poolKeys)})) > 0`;
     const byEntry = `anytrue([for entry in ${entries} : ${wasSpread} && (${losesPool} || length(${shrinkingPools()}) > 0)])`;
 
-    // Older versions recorded only the sizes of the pools.
+    // A record without this entry has only the sizes of the pools.
     const hasZones = ({ pool }: Agents) => (pool._nodes?._machines.network?.availabilityZones.length ?? 0) > 1;
     const couldSpread = placed.some(({ canSpread, agents }) => canSpread === true && agents.some(hasZones));
     const bySize = `anytrue([for old in ${shrinkingPools()} : alltrue([for new in old.heirs : new.count < 2])])`;

@@ -41,7 +41,7 @@ const composed: Program = (mesos, stack, added) => {
   });
 };
 
-/** Leans on every default that 0.5.0 changed. */
+/** Leans on the defaults of 0.4.0 whose change would lose something stored, or expose a role. */
 const cluster: Program = (mesos, stack, added) => {
   const { Duration } = mesos;
   const renamed = { Store: "Shop", Orders: "Baskets", Daily: "Nightly", Ci: "Jenkins" };
@@ -59,10 +59,7 @@ const cluster: Program = (mesos, stack, added) => {
   made.addAgentPool("Store", { taskMetadata: mesos.TaskMetadata.ALLOWED, ...forPool });
   made.addJenkins("Ci", added["Cluster/Ci"]);
 
-  const { interval, ...forMailer } = added["Cluster/Mailer"] ?? {};
-  made.addApplication("Mailer", { cmd: "mail", routes: [], healthChecks: [{ path: "/up", interval }], ...forMailer });
   made.addApplication("Orders", { image: "orders", port: 3000, ...added["Cluster/Orders"] });
-  made.addApplication("Ticker", { cmd: "date && sleep 30", routes: [], ...added["Cluster/Ticker"] });
   made.addApplication("Unaffected", { cmd: "serve $PORT0", healthCheckPath: "/" });
   made.addJob("Daily", { image: "report:latest", ...added["Cluster/Daily"] });
 };

@@ -20,10 +20,8 @@ describeWithAws("a MesosCluster from 0.4.0", (aws) => {
         "Cluster/Store": ['hostnamePrefix: "prod-store"'],
         "Cluster/Store/Nodes": ["httpPutResponseHopLimit: 1"],
         "Cluster/Ci": ['hostnamePrefix: "prod-ci"', 'frameworkName: "ci"', expect.stringContaining("generatedPassword")],
-        "Cluster/Mailer": ["instances: 1", "interval: Duration.seconds(60) // in each HTTP or TCP check without an interval"],
-        "Cluster/Orders": ['id: "/orders"', "overrideHostAndPort: false", "forcePullImage: false"],
-        "Cluster/Ticker": ["timeout: Duration.seconds(45)"],
-        "Cluster/Daily": ['id: "daily"', "forcePullImage: false"],
+        "Cluster/Orders": ['id: "/orders"'],
+        "Cluster/Daily": ['id: "daily"'],
       });
 
       const kept = await stack.changes(printedProperties(text));

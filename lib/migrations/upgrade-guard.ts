@@ -2,33 +2,15 @@ import { Construct, IConstruct } from "constructs";
 import { RECORD_NAME } from "../contracts/stack/record-name";
 import { attach } from "../core/attach";
 import { TerraformResource, TerraformStack } from "../core/terraform";
+import { local } from "../record/comparison";
+import type { Condition } from "../record/stack-record";
 import { terraformAddress } from "../terraform/dependencies";
 import { lazyValue } from "../terraform/template";
-import { escapeTemplate } from "../terraform/template-text";
-import { local } from "./comparison";
-import { acceptedLosses, howToConsent, lossName } from "./consent";
-import type { Condition } from "./stack-record";
-
-/** A way in which a release changed the meaning of a construct's properties. */
-export interface ChangedDefault {
-  /** Completes "The construct would". */
-  readonly effect: string;
-  /** The code that keeps the earlier meaning. */
-  readonly property: string;
-  /** Terraform expression that is true if the deployed construct is affected. @default - it always is */
-  readonly when?: string;
-}
-
-/** The changed defaults of one construct. */
-export interface ChangedDefaults {
-  readonly owner: IConstruct;
-  /** Called during synthesis. */
-  readonly find: () => readonly ChangedDefault[];
-}
+import { ChangedDefault, ChangedDefaults, refuseChangedDefaults } from "./changed-default";
 
 /** What some fixed machines reveal about the versions that have deployed their stack. */
 export interface VersionEvidence {
-  /** Terraform expression that is true if an instance is older than 0.5.0. Undefined if new instances would look the same. */
+  /** Terraform expression that is true if an instance lacks the tag that 0.5.0 added. Undefined if new instances would lack it too. */
   readonly hasOldInstance: () => string | undefined;
   /** The record of their platform, which 0.5.0 added. Machines without `access` have none. */
   readonly platformRecord?: TerraformResource;
@@ -37,7 +19,7 @@ export interface VersionEvidence {
 const STATE = Symbol("UpgradeGuard");
 
 /**
- * Stops the first plan of a stack from before 0.5.0, if that version changed the meaning of its program.
+ * Stops the first plan of a stack from 0.4.0 or earlier, if a default of 0.5.0 would lose something stored, or expose a machine's role.
  *
  * The entries of 0.4.0 and 0.5.0 can be the same, and earlier versions have none. So the version follows from the state: an argument
  * whose changes Terraform ignores keeps the value with which its resource was created.
@@ -53,9 +35,9 @@ export class UpgradeGuard {
 
   private constructor(private readonly stack: TerraformStack) {}
 
-  /** @param find called during synthesis */
-  public add(owner: IConstruct, find: () => readonly ChangedDefault[]): void {
-    this.sources.push({ owner, find });
+  /** @param find called during synthesis. `false` stands for a default that changes nothing for this construct */
+  public add(owner: IConstruct, find: () => ReadonlyArray<ChangedDefault | false>): void {
+    this.sources.push({ owner, find: () => find().filter((change) => change !== false) });
   }
 
   public addEvidence(evidence: VersionEvidence): void {
@@ -97,42 +79,4 @@ export class UpgradeGuard {
     // Tags can be sensitive.
     return `nonsensitive(sensitive(alltrue([${["self.input == plantimestamp()", existed, ...withoutVersion5].join(", ")}])))`;
   }
-}
-
-/** The release that has changed some defaults. */
-interface Release {
-  readonly version: string;
-  /** The last part of the names in a consent. */
-  readonly loss: string;
-  /** Terraform expression that is true in a stack's first plan with this release. */
-  readonly isUpgrade: string;
-}
-
-/** The condition that stops such a plan, and prints all properties that keep the running behavior. Undefined if nothing changes. */
-export function refuseChangedDefaults(
-  stack: TerraformStack,
-  sources: readonly ChangedDefaults[],
-  { version, loss, isUpgrade }: Release,
-): Condition[] | undefined {
-  const changes = sources
-    .map(({ owner, find }) => ({ owner, consent: lossName(owner, loss), found: find() }))
-    .filter(({ consent, found }) => found.length > 0 && !acceptedLosses().includes(consent));
-  if (changes.length === 0) {
-    return undefined;
-  }
-
-  const lines = changes.flatMap(({ owner, found }) =>
-    found.map(({ effect, property, when }) => {
-      const line = escapeTemplate(`\n  - ${owner.node.path} would ${effect}. To prevent that, set:\n      ${property}`);
-      return when === undefined ? line : `\n%{~ if ${when}}${line}\n%{~ endif}`;
-    }),
-  );
-  const tests = changes.flatMap(({ found }) => found.map(({ when }) => when));
-  const isAffected = tests.includes(undefined) ? isUpgrade : `(${isUpgrade}) && anytrue([${tests.join(", ")}])`;
-  const consents = [...new Set(changes.map(({ consent }) => consent))];
-  const message = [
-    `${escapeTemplate(`[${stack.node.path}]`)} This plan would apply defaults that changed in version ${version} (see CHANGELOG.md):\n${lines.join("")}`,
-    howToConsent(escapeTemplate(consents.join()), "the new defaults"),
-  ];
-  return [{ condition: `\${!(${isAffected})}`, error_message: message.join("\n\n") }];
 }
