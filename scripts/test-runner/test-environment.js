@@ -7,8 +7,6 @@ const { recordOutputFolders, removeOutputFolders } = require("./output-folders")
 const { checkpointTokens } = require("./token-checkpoint");
 const { hideRealAws } = require("./without-aws");
 
-const packages = join(__dirname, "../..", "node_modules");
-
 hideRealAws();
 
 // No apply of a test may ask a real vendor. test/support/terraform/early-check.ts turns the check on, with simulated vendors.
@@ -37,10 +35,7 @@ function prepare() {
   }
   isPrepared = true;
   require("./require-typescript");
-  // Each token and construct records a stack trace. That takes a third of a test's time, and no test reads the traces.
-  for (const file of ["cdktf/lib/tokens/private/stack-trace", "constructs/lib/private/stack-trace"]) {
-    require(join(packages, file)).captureStackTrace = () => [];
-  }
+  require("./without-stack-traces");
   recordOutputFolders(require("cdktf").Testing);
   // Loading the library installs the argument checks, which must not depend on which test files ran earlier.
   require("../../lib");

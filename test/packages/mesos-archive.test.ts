@@ -22,8 +22,9 @@ import {
   ZooKeeperEnsemble,
 } from "../../lib";
 import { SynthesizedCluster } from "../../lib/testing";
-import { BookClusterB as ReleasedClusterB } from "../released/examples/book-cluster-b/stack";
 import { newNetwork, newStack, Synthesized, warnings } from "../support/cluster";
+import { upgradedStacks } from "../support/released/examples";
+import { releases } from "../support/released/releases";
 import { firstBootScripts } from "../support/steps/first-boot";
 
 const FILE = { url: "https://files.example.com/build.tar.gz", sha256: "5a".repeat(32) };
@@ -156,7 +157,11 @@ test("without Java bindings in the masters' archive, Marathon uses the DC/OS ins
 });
 
 test("the book's cluster B has its released machines with fromPackages", () => {
-  const stacks = [new BookClusterB(Testing.app(), "b", { fromPackages: true }), new ReleasedClusterB(Testing.app(), "b")];
-  const [actual, released] = stacks.map((stack) => SynthesizedCluster.fromStack(stack).machines.map(({ text }) => text));
+  const name = "book-cluster-b";
+  const clusters = [
+    SynthesizedCluster.fromStack(new BookClusterB(Testing.app(), name, { fromPackages: true })),
+    SynthesizedCluster.fromJson(JSON.stringify(upgradedStacks(releases()[0], name)[`${name}/${name}`])),
+  ];
+  const [actual, released] = clusters.map(({ machines }) => machines.map(({ text }) => text));
   expect(actual).toEqual(released);
 });

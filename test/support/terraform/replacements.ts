@@ -4,6 +4,8 @@ import { isOfRecord } from "../../../lib/contracts/stack/record-name";
 /** A synthesized stack as Terraform reads it. */
 export interface StackJson {
   readonly resource: Readonly<Record<string, Readonly<Record<string, Arguments>>>>;
+  readonly terraform?: { readonly required_providers: Readonly<Record<string, { readonly version: string }>> };
+  readonly locals?: Arguments;
   readonly moved?: ReadonlyArray<{ readonly from: string; readonly to: string }>;
 }
 
@@ -13,6 +15,7 @@ type Arguments = Readonly<Record<string, unknown>>;
 export interface Identity {
   readonly replacing: Arguments;
   readonly ignored: readonly string[];
+  readonly hasProvisioner: boolean;
 }
 
 /** Identities by Terraform address. */
@@ -25,16 +28,24 @@ export type Identities = Readonly<Record<string, Identity>>;
  * but removing a step undoes its work.
  */
 const CHANGED_IN_PLACE: Readonly<Record<string, string>> = {
+  aws_autoscaling_group:
+    "capacity_rebalance default_instance_warmup desired_capacity enabled_metrics health_check_grace_period health_check_type " +
+    "instance_maintenance_policy launch_template max_instance_lifetime max_size min_size mixed_instances_policy suspended_processes " +
+    "tag target_group_arns termination_policies vpc_zone_identifier wait_for_capacity_timeout",
   aws_ebs_volume: "final_snapshot iops size tags throughput type",
+  aws_eip: "tags",
   aws_instance:
     "credit_specification disable_api_stop disable_api_termination ebs_optimized iam_instance_profile instance_type maintenance_options " +
     "metadata_options monitoring tags user_data user_data_base64 volume_tags vpc_security_group_ids " +
     "root_block_device[0].iops root_block_device[0].tags root_block_device[0].throughput root_block_device[0].volume_size " +
     "root_block_device[0].volume_type",
   aws_key_pair: "tags",
+  aws_lb: "drop_invalid_header_fields enable_deletion_protection idle_timeout security_groups subnets tags",
+  aws_nat_gateway: "tags",
   aws_network_interface: "description security_groups source_dest_check tags",
   aws_route53_zone: "comment force_destroy tags vpc",
   aws_s3_bucket: "force_destroy tags",
+  aws_security_group: "egress ingress revoke_rules_on_delete tags",
   aws_ssm_parameter: "allowed_pattern description key_id overwrite tags tier type value",
   aws_subnet: "map_public_ip_on_launch private_dns_hostname_type_on_launch tags",
   aws_volume_attachment: "force_detach skip_destroy stop_instance_before_detaching",
@@ -46,12 +57,24 @@ const CHANGED_IN_PLACE: Readonly<Record<string, string>> = {
 };
 
 /** Arguments that belong to Terraform, not to the resource. */
-const META_ARGUMENTS = ["//", "connection", "depends_on", "lifecycle", "provider", "provisioner"];
+const META_ARGUMENTS = ["//", "connection", "depends_on", "lifecycle", "provider", "provisioner", "timeouts"];
+
+function harmlessArguments(address: string): string[] {
+  // Each change of a pool's files replaces these records, which at most renews an autoscaling pool.
+  if (/^terraform_data\..+_(configuration|contents|replacement)_[0-9A-F]{8}$/.test(address)) {
+    return ["triggers_replace"];
+  }
+  // Each apply writes the whole record again, in any number of pages.
+  return address.startsWith("aws_ssm_parameter.") && isOfRecord(address) ? ["count"] : [];
+}
 
 export function identitiesOf(stack: StackJson): Identities {
   return Object.fromEntries(
     Object.entries(CHANGED_IN_PLACE).flatMap(([type, inPlace]) =>
-      Object.entries(stack.resource[type] ?? {}).map(([name, args]) => [`${type}.${name}`, identityOf(args, inPlace.split(" "))]),
+      Object.entries(stack.resource[type] ?? {}).map(([name, args]) => {
+        const address = `${type}.${name}`;
+        return [address, identityOf(args, [...inPlace.split(" "), ...harmlessArguments(address)])];
+      }),
     ),
   );
 }
@@ -80,6 +103,7 @@ function identityOf(args: Arguments, inPlace: readonly string[]): Identity {
       Object.entries(all).filter(([key, value]) => value !== undefined && ![...META_ARGUMENTS, ...inPlace].includes(key)),
     ),
     ignored,
+    hasProvisioner: args.provisioner !== undefined,
   };
 }
 
@@ -95,6 +119,9 @@ export function lostResources(released: Identities, stack: StackJson): string[] 
 }
 
 function difference(before: Identity, after: Identity): string | undefined {
+  if (before.hasProvisioner && !after.hasProvisioner) {
+    return "loses its provisioners";
+  }
   const isIgnored = (name: string) => after.ignored.includes(name);
   const names = Object.keys({ ...before.replacing, ...after.replacing });
   const lost = names.filter((name) => {
