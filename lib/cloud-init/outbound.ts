@@ -36,12 +36,6 @@ export function repeatsBootCommands(path: string): boolean {
   return path === PROXY_FILE || /mesos-constructs-(proxy|\w+\.crt)$|-outbound\.conf$/.test(path);
 }
 
-/** Moves the files that repeat text of `bootcmd` to the front. */
-export function outboundFirst({ outbound }: MachineConfig, files: readonly MachineFile[]): readonly MachineFile[] {
-  const repeats = ({ path }: MachineFile) => repeatsBootCommands(path);
-  return outbound === undefined ? files : [...files.filter(repeats), ...files.filter((file) => !repeats(file))];
-}
-
 /** The command that sets the proxy for `runcmd`, if there is one. */
 export function readProxy({ outbound }: MachineConfig): string[] {
   return outbound?.proxy === undefined ? [] : [`set -a; . ${PROXY_FILE}; set +a`];

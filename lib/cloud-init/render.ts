@@ -13,8 +13,9 @@ import { centosRepositories } from "../machine/software/repository-files";
 import { S3_COPY, s3Downloads } from "../machine/software/s3-downloads";
 import { CloudConfig, CloudConfigFile, cloudConfigText } from "./cloud-config";
 import { checkCommand, dcosCommands } from "./dcos-packages";
-import { outboundBootCommands, outboundFirst, readProxy, trustInJava } from "./outbound";
+import { outboundBootCommands, readProxy, trustInJava } from "./outbound";
 import { cloudConfigPackage, packageChecks, retryPackages } from "./package-checks";
+import { inReadingOrder } from "./reading-order";
 import { releaseCommands } from "./releases";
 import { downloadKey, keyChecks } from "./signing-keys";
 
@@ -44,8 +45,8 @@ export function renderCloudConfig(machine: MachineConfig, stored?: StoredFiles):
     // cloud-init's line in /etc/hosts would map the machine's own name to the loopback address.
     manage_etc_hosts: false,
     ...(machine.users.length > 0 ? { users: ["default", ...users(machine)] } : {}),
+    write_files: inReadingOrder(files.map(cloudConfigFile)),
     bootcmd: bootCommands(machine),
-    write_files: outboundFirst(machine, files).map(cloudConfigFile),
     package_update: true,
     packages: allPackages(machine)
       .filter(({ isMirrored }) => isMirrored !== true)

@@ -1,4 +1,3 @@
-import { inReadingOrder } from "../cloud-init/reading-order";
 import { ScalingGroup, scheduleText } from "../contracts/manifests/scaling-group";
 import { cloudConfigOf } from "./from-text/user-data";
 import { naturalCompare } from "./names";
@@ -70,10 +69,7 @@ export function scalingGroupIn(stacks: SynthesizedStacks, { scaling, resources }
   ];
   return {
     contents,
-    cloudConfig() {
-      const { text, references } = cloudConfigOf(template);
-      return { text: inReadingOrder(text), references };
-    },
+    cloudConfig: () => cloudConfigOf(template),
     privateIp: "${private_ip}",
     scaling: { ...scaling, prefix: namePrefix.split(".")[0], name: namePrefix.replace(/-$/, "") },
     resources: lines.map((line) => withKeptValues(stacks, line)).sort(naturalCompare),

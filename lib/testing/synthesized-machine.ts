@@ -158,8 +158,7 @@ export class SynthesizedMachine {
    * `ExistingHosts`, which a script sets up over SSH.
    *
    * Values that are known after apply appear as references, such as `${Cluster/Nodes/prod-master-1/interface.private_ip}`. All machines
-   * of a pool share one cloud-config. In a fixed pool, `${each.key}` is the host name. The launch template of an autoscaling pool has
-   * the same files, but sorted by path.
+   * of a pool share one cloud-config. In a fixed pool, `${each.key}` is the host name.
    *
    * A file with a reference appears as `${base64encode("...")}`, and a value gets double quotes if its reference would break the YAML. Variables of
    * shell scripts, such as `${TMPDIR:-/run}`, reach the machine unchanged. A file with a secret is only a template in

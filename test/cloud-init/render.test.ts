@@ -45,13 +45,21 @@ test.each([
   expect(rendered(machineOf(os)).users).toBeUndefined();
 });
 
-test("writes each file once, sorted by path", () => {
+test("writes each file once", () => {
   for (const os of ALL_SYSTEMS) {
     const paths =
       rendered(machineOf(os, zooKeeperFor(os), mesosFor(os, mirror(os, "text")))).write_files?.map(({ path }) => path) ?? [];
     expect(paths.length).toBeGreaterThan(6);
-    expect(paths).toEqual([...new Set(paths)].sort());
+    expect(paths).toEqual([...new Set(paths)]);
   }
+});
+
+test("writes the settings of Mesos first, then other settings, units, and programs, and then the commands", () => {
+  const paths = ["/etc/mesos/zk", "/etc/zookeeper/myid", "/etc/a", "/etc/b", "/etc/systemd/system/a.service", "/bin/a"];
+  const files = paths.map((path) => ({ path, content: path === "/bin/a" ? "#!/bin/sh\n" : "text\n" })).reverse();
+  const config = rendered(machineOf(OperatingSystem.CENTOS_7, { files }));
+  expect(config.write_files?.map(({ path }) => path)).toEqual(paths);
+  expect(Object.keys(config).filter((key) => /cmd|files/.test(key))).toEqual(["write_files", "bootcmd", "runcmd"]);
 });
 
 test("writes units and drop-ins to separate folders, because masks hide units", () => {

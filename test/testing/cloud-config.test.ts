@@ -13,7 +13,6 @@ import {
   ZooKeeperEnsemble,
 } from "../../lib";
 import { CloudConfig } from "../../lib/cloud-init/cloud-config";
-import { inReadingOrder } from "../../lib/cloud-init/reading-order";
 import { placeholder } from "../../lib/machine/placeholders";
 import { readableCloudConfig } from "../../lib/testing/printing/readable-cloud-config";
 import { newNetwork, newStack, Synthesized } from "../support/cluster";
@@ -108,9 +107,4 @@ test("rootfs has the files with secrets, with a placeholder for each secret", ()
   const text = (path: string) => readFileSync(join(folder, "master-1/rootfs", path), "utf8");
   expect(text("/etc/mesos/zk")).toMatch(/^zk:\/\/mesos:<secret \/prod\/zookeeper\/mesos>@zookeeper-1\.\S+:2181\/mesos\n$/);
   expect(text("/etc/own/password")).toMatch(/^<secret \$\{lookup\(\{.*"prod".*\}, var\.stage, "none"\)\}, field password>$/);
-});
-
-test("a machine without files keeps its bootcmd", () => {
-  const text = "#cloud-config\n\nhostname: a\nbootcmd:\n- [sed, -i]\npackages:\n- git\n";
-  expect(inReadingOrder(text)).toBe(text);
 });

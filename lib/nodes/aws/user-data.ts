@@ -1,6 +1,5 @@
 import { createHash } from "node:crypto";
 import { constants, gzipSync } from "node:zlib";
-import { inReadingOrder } from "../../cloud-init/reading-order";
 import { renderCloudConfig } from "../../cloud-init/render";
 import { renderLoader, settingsOf, storable, StoredBoot } from "../../cloud-init/stored-boot";
 import { ErrorDetails } from "../../core/errors";
@@ -30,8 +29,6 @@ interface Measured {
 /** Every change of a machine needs the size of its complete cloud-config, but only synthesis needs the rest. */
 interface Rendered {
   readonly revision: number;
-  /** With its files sorted by path. Deployed machines have the digest of this form. */
-  readonly byPath: string;
   readonly complete: Measured;
   loader?: Measured;
   template?: string;
@@ -99,13 +96,7 @@ export class UserData {
   private get current(): Rendered {
     const { revision, config, storedFiles } = this.machine;
     if (this.rendered?.revision !== revision) {
-      const byPath = renderCloudConfig(config, storedFiles);
-      // A different order would replace the machines of a launch template.
-      this.rendered = {
-        revision,
-        byPath,
-        complete: this.measure(this.asTemplate === undefined ? inReadingOrder(byPath) : byPath),
-      };
+      this.rendered = { revision, complete: this.measure(renderCloudConfig(config, storedFiles)) };
     }
     return this.rendered;
   }
@@ -153,7 +144,7 @@ export class UserData {
     const hidden = config.files.filter((file) => file.encoded !== undefined).map(({ content }) => content);
     const paths = storedFiles?.paths;
     const stored = paths === undefined ? [] : machineFiles(config).filter(({ path }) => paths.has(path));
-    return [this.current.byPath, ...hidden, ...stored.map((file) => JSON.stringify(file))].join("");
+    return [this.current.complete.text, ...hidden, ...stored.map((file) => JSON.stringify(file))].join("");
   }
 
   private get template(): string {

@@ -17,7 +17,6 @@ import {
   NodeGroup,
   ZooKeeperEnsemble,
 } from "../../../lib";
-import { inReadingOrder } from "../../../lib/cloud-init/reading-order";
 import { DESCRIPTION_KEY } from "../../../lib/contracts/stack/description-key";
 import { SynthesizedCluster, SynthesizedMachine } from "../../../lib/testing";
 import { completeCloudConfig } from "../../../scripts/demo-app/stored-boot";
@@ -124,7 +123,7 @@ describeWithAws("the descriptions in an applied stack", (aws) => {
       .replace(/\{\{ .*? \}\}/g, "boot-value")
       .replaceAll("{{'{'}}", "{");
 
-    for (const [name, text] of [...booted, ["workers", inReadingOrder(complete(launched))]]) {
+    for (const [name, text] of [...booted, ["workers", complete(launched)]]) {
       const deployed = text.split("\n");
       const shown = String(cluster.machine(name).cloudConfig).split("\n");
       expect(shown.map((line, index) => (isRendered(line, deployed[index]) ? deployed[index] : line))).toEqual(deployed);
