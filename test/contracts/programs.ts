@@ -127,7 +127,6 @@ export interface Programs {
   "installed.traefik.task_filter": { input: TaskFilterSettings };
   "installed.traefik.task_filter_1_7": { input: TaskFilterSettings };
   "installed.workload_health": { input: WorkloadHealthSettings };
-  "installed.security.write_host_secrets": { input: readonly SecretFileInput[] };
   "installed.security.write_secrets": { input: readonly SecretFileInput[] };
   "team.release": { input: TeamInput };
   "update.adopted.inspection": { report: Omit<HostPreview, "hostname" | "ownValues" | "skipped"> };

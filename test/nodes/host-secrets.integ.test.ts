@@ -56,7 +56,7 @@ describe.each(PYTHONS)("a machine with %s", (python) => {
     const files = ["line", "pem"].map((name) => Secret.fromFile(`/etc/host/${name}`));
     expect(await written(...files, part("USER"), part("PASSWORD"))).toBe('a\\"b|a\\nb\\n|me|old|');
     expect(await written(part("OTHER"))).toMatch(/^write-secrets: .*default does not match the pattern/);
-    expect(await written(Secret.fromFile("/etc/host/absent"))).toMatch(/^write-secrets: cannot read .*absent/);
+    expect(await written(Secret.fromFile("/etc/host/absent"))).toMatch(/^write-secrets: \S+: cannot read .*absent/);
   });
 });
 

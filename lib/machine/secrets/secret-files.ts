@@ -45,16 +45,10 @@ export function renderSecrets({ operatingSystem, secretFiles, volumes }: Machine
   const disks = volumes.filter(({ mountPoint }) => secretFiles.some(({ path }) => path.startsWith(`${mountPoint}/`)));
   const mounts = disks.map(dataVolumeUnit);
   const services = [...new Set(secretFiles.flatMap(({ before }) => before))].sort();
-  // A different script would restart the services of deployed machines.
-  const readsFiles = secretsIn(secretFiles).some(({ kind }) => kind === "file");
   return {
     files: [
       { path: SECRETS_FILE, mode: "0600", content: description(secretFiles) },
-      pythonFile(
-        operatingSystem,
-        SECRETS_SCRIPT,
-        readsFiles ? "installed.security.write_host_secrets" : "installed.security.write_secrets",
-      ),
+      pythonFile(operatingSystem, SECRETS_SCRIPT, "installed.security.write_secrets"),
     ],
     units: [
       {

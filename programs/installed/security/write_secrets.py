@@ -1,6 +1,6 @@
 """write-secrets DESCRIPTION: fetches secrets, and writes the files that the description lists.
 
-It gets all secrets before it writes the first file. If AWS does not return a secret at a later boot, all files stay unchanged.
+It gets all secrets before it writes the first file. If a secret is unavailable at a later boot, all files stay unchanged.
 """
 
 import base64
@@ -9,12 +9,15 @@ import os
 import random
 import sys
 import time
-from typing import Any, Dict
+from typing import Any, Dict, List
 
 from programs.installed.security.secret_formats import escape_secret
 from programs.shared.aws_errors import AwsError
+from programs.shared.host_file import HostFileError, read_host_file
 from programs.shared.secret_file import replace_secret_file
 from programs.shared.secret_store import fetch_secret, json_field
+
+FILE_PREFIX = "file://"
 
 
 class FetchError(Exception):
@@ -32,16 +35,29 @@ def fetch_with_retries(name, attempts):
     raise FetchError(reason)
 
 
-def content_of(piece, fetched, attempts):
+def secret_of(piece, fetched, attempts):
     # type: (Dict[str, Any], Dict[str, bytes], int) -> bytes
-    """Adds new secrets to `fetched`, so that all files get the same value."""
+    """Adds a new secret to `fetched`, so that all files get the same value."""
+    name, pattern = piece["secret"], piece.get("pattern")
+    key = name if pattern is None else "%s %s" % (name, pattern)
+    if key not in fetched:
+        is_file = name.startswith(FILE_PREFIX)
+        fetched[key] = read_host_file(name[len(FILE_PREFIX) :], pattern) if is_file else fetch_with_retries(name, attempts)
+    return fetched[key]
+
+
+def content_of(pieces, fetched, attempts):
+    # type: (List[Dict[str, Any]], Dict[str, bytes], int) -> bytes
+    return b"".join(bytes_of(piece, fetched, attempts) for piece in pieces)
+
+
+def bytes_of(piece, fetched, attempts):
+    # type: (Dict[str, Any], Dict[str, bytes], int) -> bytes
     if "base64" in piece:
-        return base64.b64encode(b"".join(content_of(part, fetched, attempts) for part in piece["base64"]))
+        return base64.b64encode(content_of(piece["base64"], fetched, attempts))
     name = piece.get("secret", "")
-    if name and name not in fetched:
-        fetched[name] = fetch_with_retries(name, attempts)
-    data = fetched[name] if name else piece["text"].encode("utf-8")
-    if len(piece) == 1:
+    data = secret_of(piece, fetched, attempts) if name else piece["text"].encode("utf-8")
+    if "field" not in piece and "escape" not in piece:
         return data
     try:
         text = data.decode("utf-8")
@@ -66,7 +82,7 @@ def main():
         contents = []
         for file in files:
             path = file["path"]
-            contents.append(b"".join(content_of(piece, fetched, 5 if has_all_files else 30) for piece in file["content"]))
+            contents.append(content_of(file["content"], fetched, 5 if has_all_files else 30))
         for file, data in zip(files, contents):
             path = file["path"]
             if not os.path.isdir(os.path.dirname(path)):
@@ -74,7 +90,7 @@ def main():
             replace_secret_file(file, data)
     except Exception as error:
         line = "write-secrets: %s: %s" % (path, " ".join(str(error).split()))
-        if not (has_all_files and isinstance(error, FetchError)):
+        if not (has_all_files and isinstance(error, (FetchError, HostFileError))):
             sys.exit(line)
         # The prefix makes it a warning in the journal.
         sys.stderr.write("<4>%s; keeping the existing files\n" % line)

@@ -5,7 +5,7 @@ import os
 import re
 from typing import Any, Dict, List, Optional
 
-from programs.installed.security.write_host_secrets import secret_contents, with_host_files
+from programs.installed.security.write_secrets import FILE_PREFIX, content_of
 from programs.shared.processes import text_in
 
 SECRETS_DESCRIPTION = "/etc/mesos-constructs/secrets.json"
@@ -74,10 +74,9 @@ class Staged(object):
         """Only root can enter the folder."""
         files = self.document("root" + SECRETS_DESCRIPTION) or []
         fetched = {}  # type: Dict[str, bytes]
-        for piece in [each for file in files for each in file["content"]]:
-            with_host_files(piece, fetched)
-        self.passwords = [data.decode("utf-8", "replace") for data in fetched.values()]
-        for file, data in zip(files, secret_contents(files, 2)):
+        contents = [content_of(file["content"], fetched, 2) for file in files]
+        self.passwords = [data.decode("utf-8", "replace") for name, data in fetched.items() if name.startswith(FILE_PREFIX)]
+        for file, data in zip(files, contents):
             place = self.place_of(file["path"])
             if not os.path.isdir(os.path.dirname(place)):
                 os.makedirs(os.path.dirname(place))

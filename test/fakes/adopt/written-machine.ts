@@ -9,12 +9,12 @@ import { pythonPath } from "../../support/programs/pythons";
 
 const WRITE_SECRETS = `
 import json, os, sys
-from programs.installed.security.write_host_secrets import secret_contents
+from programs.installed.security.write_secrets import content_of
 new, old = sys.argv[1:]
 files = json.loads(open(new + "/etc/mesos-constructs/secrets.json").read().replace('"secret":"file://', '"secret":"file://' + old))
-for file, data in zip(files, secret_contents(files, 1)):
+for file in files:
     os.makedirs(os.path.dirname(new + file["path"]), exist_ok=True)
-    open(new + file["path"], "wb").write(data)`;
+    open(new + file["path"], "wb").write(content_of(file["content"], {}, 1))`;
 
 /** Prints its variables, an empty item, and its arguments. */
 const FAKE_DAEMON = '#!/bin/bash\nenv -0\nprintf "%s\\0" "" "$@"\n';
