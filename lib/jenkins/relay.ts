@@ -14,17 +14,9 @@ export const RELAY_URL = `http://127.0.0.1:${RELAY_PORT}`;
 export const ENDLESS_RETRIES = "-Dusi.jenkins.connection-retries=2147483647";
 
 /** Returns the start script that stands between plugin 2.0 and the masters. It follows the leader, and adds TLS and the credentials. */
-export function relayScript({ tls, cloud }: JenkinsModel): string {
-  const hasImages = cloud.templates.some(({ dockerImage }) => dockerImage !== undefined);
-  const additions = [...(hasImages ? ["image-relay"] : []), ...(tls === undefined ? [] : ["tls-relay"])];
-  const parts = ["masters", "http", "calls", "relay", ...additions, "build-agents", "register"];
-  const script = groovyProgram(...parts.map((part) => `installed/jenkins/${part}.groovy`));
-
-  // A condition in the script would restart every Jenkins that needs neither addition.
-  const inner = hasImages ? "ImageRelay" : "Relay";
-  return script
-    .replace("class TlsRelay extends Relay", `class TlsRelay extends ${inner}`)
-    .replace("new Relay(", `new ${tls === undefined ? inner : "TlsRelay"}(`);
+export function relayScript(): string {
+  const parts = ["masters", "http", "calls", "relay", "image-relay", "tls-relay", "build-agents", "register"];
+  return groovyProgram(...parts.map((part) => `installed/jenkins/${part}.groovy`));
 }
 
 /** Returns the file that the relay reads. */

@@ -5,7 +5,7 @@ import { RunningJenkins } from "../fakes/jenkins/running-jenkins";
 import { describeUnless } from "../support/describe-unless";
 import { eventually } from "../support/eventually";
 import { output, temporaryFolder } from "../support/tools";
-import { machineOf, OWN_TLS, withJenkins } from "./jenkinses";
+import { machineOf, withJenkins } from "./jenkinses";
 
 interface Launch {
   readonly hasShell: boolean;
@@ -82,8 +82,4 @@ describeUnless(missingGroovy, "a Jenkins with a dockerImage", () => {
       expect([dirname(directory), program]).toEqual([folder, "http://ci/jnlpJars/agent.jar"]);
     });
   });
-});
-
-test.each([{}, { tls: OWN_TLS }])("a Jenkins without a dockerImage gets no code for images, which would restart it", (props) => {
-  expect(machineOf(withJenkins(props)).text).not.toContain("ImageRelay");
 });

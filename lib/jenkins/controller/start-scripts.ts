@@ -46,7 +46,7 @@ export const FIRST_CONFIGURATION = xmlDocument({
 export function startScripts(model: JenkinsModel): Record<string, string> {
   const scripts = {
     security: securityScript(model),
-    ...(model.cloud.plugin.isHttp ? { relay: relayScript(model) } : { cloud: cloudScript(model) }),
+    ...(model.cloud.plugin.isHttp ? { relay: relayScript() } : { cloud: cloudScript(model) }),
     jobs: model.jobs.length === 0 ? undefined : jobsScript(model.jobs) + pipelinesScript(JOBS, model.jobs.filter(isPipeline)),
     repairs: repairScript(model),
     health: groovyProgram("installed/jenkins/health.groovy"),

@@ -1,4 +1,4 @@
-// The relay of a Jenkins with a `dockerImage`. The plugin alone supports only an image whose entry point takes a shell command as
+// Adapts the tasks that have a `dockerImage`. The plugin alone supports only an image whose entry point takes a shell command as
 // one argument, and whose user can use Mesos' sandbox.
 
 import org.apache.mesos.v1.Protos.TaskInfo

@@ -33,7 +33,7 @@ Map settings = new JsonSlurperClassic().parseText(new File('/etc/jenkins/relay.j
 Masters masters = new Masters(settings)
 Thread.startDaemon('Mesos leader') { masters.followLeader() }
 BuildAgents agents = new BuildAgents()
-Relay relay = new Relay(masters, agents)
+Relay relay = settings.server ? new TlsRelay(masters, agents) : new ImageRelay(masters, agents)
 relay.listen(settings.port)
 
 MesosCloud cloud = Jenkins.getInstance().clouds.toList().find { it instanceof MesosCloud }

@@ -165,7 +165,7 @@ class Relay {
     if (id != streamId) return
     streamId = null
     String reason = (masters.leader ? masters.leader.hostname + ': ' : '') + (error.message ?: error)
-    // A registered framework cannot change this setting, and older versions of the library registered without it.
+    // A framework that is registered without this setting cannot change it.
     if (reason.contains('FrameworkInfo.checkpoint')) checkpoint = !checkpoint
     boolean needsNewId = reason =~ /has been removed|framework's principal|FrameworkInfo\.user/
     report(needsNewId ? reason + '; set a new frameworkName' : reason)

@@ -3,7 +3,7 @@
 import java.security.cert.X509Certificate
 import org.apache.mesos.v1.Protos.CommandInfo
 
-class TlsRelay extends Relay {
+class TlsRelay extends ImageRelay {
   static final String VARIABLE = 'JENKINS_TLS_CERTIFICATE'
   static final int DNS_NAME = 2
 
