@@ -1,4 +1,4 @@
-# The Docker client of the agent, which calls it as `-H SOCKET COMMAND ...`. It keeps tasks from filling the disks with output and images,
+# The Docker client of the agent, which calls it as `-H SOCKET COMMAND ...`. It keeps tasks from filling the disks with logs and images,
 # evens out changes of newer engines, and gives a team's variables their own names.
 # Unlike settings in daemon.json, this needs no restart of Docker, and leaves that file to its owner.
 
@@ -48,13 +48,6 @@ case $3 in
       hard=$(echo "$unit" | sed -n 's/^LimitNOFILE=\([0-9]\{1,6\}\)$/\1/p')
       set -- "--ulimit=nofile=${hard:-1048576}" "$@"
     fi
-    # The client copies the output to the sandbox. A hole frees its start, and keeps the offsets of readers valid.
-    while sleep 10 && kill -0 $$; do
-      for log in /proc/$$/fd/1 /proc/$$/fd/2; do
-        old=$(($(stat -Lc %s "$log") - 50000000))
-        [ "$old" -gt 0 ] && is_full "$log" && fallocate -npl "$old" "$log"
-      done
-    done > /dev/null 2>&1 &
     exec docker -H "$socket" run "$@"
     ;;
   inspect)

@@ -21,7 +21,6 @@ interface Engine {
   readonly answers?: string;
   /** Shell code that prints the percentage of the disk that is free. */
   readonly free?: string;
-  readonly sleep?: string;
   readonly redirect?: string;
   /** What `systemctl show` prints for each unit. */
   readonly units?: Readonly<Record<"containerd" | "docker", string>>;
@@ -30,17 +29,16 @@ interface Engine {
 /** Calls the agent's client as Mesos does, with a fake engine. The client's files are in `folder`. */
 function client(folder: string, call: string, { driver = "json-file", answers = "", free = "echo 90", ...engine }: Engine = {}) {
   const script = machine.file(CLIENT).content.replaceAll(/\/var\/lib|\/etc\/docker/g, folder);
-  // The client's background process inherits descriptor 3, so the run lasts until that process has ended too.
+  // The client's subshell inherits descriptor 3, so the run lasts until that process has ended too.
   const ran = runWithFakes(`exec 3>&1\n${engine.redirect ?? ""}\n${script}`, {
     args: `${SOCKET} ${call}`.split(" "),
     commands: {
       docker: `shift 2; case "$*" in info) printf ' Logging Driver: ${driver}\\n Docker Root Dir: /store\\n${engine.info ?? ""}' ;; ${answers} esac`,
       stat: `[ "$1" = -fc ] || exec ${pathOf("stat")} "$@"; echo "$2" | sed "s/%a/$(${free})/; s/%b/100/"`,
-      sleep: engine.sleep ?? "exit 1",
       logger: "cat > /dev/null",
       systemctl: `case $* in *containerd) echo '${engine.units?.containerd ?? ""}' ;; *) echo '${engine.units?.docker ?? ""}' ;; esac`,
     },
-    real: ["awk", "cat", "cut", "fallocate", "find", "grep", "head", "mkdir", "rm", "sed", "sort", "touch"],
+    real: ["awk", "cat", "cut", "find", "grep", "head", "mkdir", "rm", "sed", "sort", "touch"],
   });
   const calls = ran.calls.flatMap((each) => (each.startsWith("docker ") ? each.replace(`docker ${SOCKET} `, "") : []));
   return { ...ran, calls };
@@ -94,25 +92,6 @@ describe("a task's output", () => {
     ["the task's limit", "--name c --log-opt=max-size=1g --log-driver=json-file nginx", "json-file", "{}"],
   ])("keeps %s", (_, options, driver, daemonJson) => {
     expect(started(options, driver, daemonJson)).toBe(`run ${options}`);
-  });
-
-  test.each([
-    ["loses its start in the sandbox if the disk is over 70% full", 29, 1000],
-    ["stays complete in the sandbox otherwise", 31, 0],
-  ])("%s", (_, free, lost) => {
-    inFolder((folder) => {
-      const stdout = join(folder, "stdout");
-      writeFileSync(stdout, Buffer.alloc(50_001_000, "x"));
-      // The container ends after one round.
-      client(folder, "run nginx", {
-        redirect: `exec >> ${stdout}`,
-        free: `echo ${free}`,
-        sleep: "[ -e $dir/slept ] && touch $dir/done && exit 1; touch $dir/slept",
-        answers: `run*) until [ -e $dir/done ]; do ${pathOf("sleep")} 0.05; done ;;`,
-      });
-      const kept = readFileSync(stdout);
-      expect([kept.length, kept.indexOf("x")]).toEqual([50_001_000, lost]);
-    });
   });
 });
 
