@@ -114,6 +114,8 @@ const SHELL_FUNCTIONS = shellLibrary(
   "installed/security/trust-in-system.sh",
   "installed/security/trust-in-java.sh",
   "update/outbound.sh",
+  "update/migrations/masked-nginx.sh",
+  "update/migrations/unscheduled-changes.sh",
 );
 const APT = program("update/software/apt.sh");
 const YUM = program("update/software/yum.sh");

@@ -82,6 +82,7 @@ export function readOnlyApi(
 
   const nginx = (machine: MachineFacts, login: MarathonHttpCredentials, marathon: MarathonHttpCredentials): MachineFragment => ({
     packages: [{ name: "nginx" }],
+    services: [{ name: "nginx", state: "masked" }],
     secretFiles: [
       file("nginx.conf", [configuration(machine, port, api.port), encoded(marathon), '";\n}}}\n']),
       file("users", [`${login.user}:{PLAIN}`, { secret: login.password._reference }]),
@@ -97,11 +98,7 @@ export function readOnlyApi(
       {
         users: [{ name: USER, home: "/nonexistent" }],
         secretFiles: tls && [file("certificate.pem", tls.certificate), file("key.pem", tls.privateKey)],
-        services: [
-          // Machines that got secrets later still have the package.
-          ...(closed === undefined ? [] : [{ name: "nginx", state: "masked" as const }]),
-          { name: service, state: "started" },
-        ],
+        services: [{ name: service, state: "started" }],
         ports: [{ port, what: `${model.what} read-only API` }],
         health: [{ kind: "port", service, host: machine.privateIp, port }],
       },

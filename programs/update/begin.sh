@@ -107,8 +107,9 @@ begin() {
   # Resume the pending changes of an interrupted run.
   CHANGED=$NEW/changed
   cat "$STATE/changed" > "$CHANGED" 2> /dev/null || : > "$CHANGED"
-  # The changes that have no scheduled restarts yet. Scripts of older versions saved changes before they scheduled the restarts.
-  if [ -e "$STATE/scheduled" ]; then : > "$NEW/unscheduled"; else cp "$CHANGED" "$NEW/unscheduled"; fi
+  # The changes that have no scheduled restarts yet.
+  : > "$NEW/unscheduled"
+  resume_unscheduled_changes
   # Secret files of the previous configuration are managed files too.
   [ ! -e "$SECRETS" ] || sed -n 's/^{"path":"\([^"]*\)".*/\1/p' "$SECRETS" > "$NEW/fetched-before"
   [ ! -e "$SECRETS" ] || while read -r path; do track files "$path"; done < "$NEW/fetched-before"

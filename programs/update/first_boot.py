@@ -1,6 +1,6 @@
 """first-boot: prints why the first boot of this instance has failed, or nothing.
 
-The boot keeps no record of its own, so that this also works for the instances of earlier versions. Its result does not change with a reboot.
+The boot keeps no record of its own, so this reads its traces. The result does not change with a reboot.
 """
 
 import os

@@ -31,6 +31,7 @@ update() {
   remove_obsolete_repositories
   is_repair || remove_source_packages
   fetch_signing_keys
+  keep_nginx_masked
   # If new packages rename the service of an adopted agent, the old one runs until they are installed.
   is_repair || is_adopted || stop_obsolete_services
   mask_services
