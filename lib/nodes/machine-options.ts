@@ -157,8 +157,7 @@ export interface MachineOptions extends CommonMachineOptions {
    * behind a bridge, such as Docker's, can also read the credentials of the machine's role. Containers and tasks in the machine's network
    * can with any limit. To block tasks, set `taskMetadata` on their pool.
    *
-   * Fixed machines get a new limit while they run. A deployed autoscaling pool gets a new default with the next change of its machines' files.
-   * To replace its machines now, set the limit explicitly.
+   * Fixed machines get a new limit while they run. An autoscaling pool replaces its machines.
    *
    * @default - 1, or 2 for agents that have Docker or CNI networks and set `TaskMetadata.ALLOWED`
    */

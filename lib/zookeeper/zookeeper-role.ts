@@ -97,7 +97,7 @@ function configure(
         mode: "0750",
         owner: user,
         before: "zookeeper",
-        // Deployed machines can have a workDir inside the default directory.
+        // The default directory can contain a workDir, which could not move without losing its data.
         ...(dataDir === DEFAULT_DATA_DIR ? {} : { refusesNesting: true }),
       },
     ],
@@ -132,15 +132,10 @@ export function memberIds(members: readonly ZooKeeperMember[]): string[] {
 
 /** Returns the configuration file of one member. */
 function zooCfg(os: OperatingSystem, model: ZooKeeperModel, host: HostSettings): string {
-  // A different order would restart running members.
-  const [tickTime, initLimit, syncLimit, ...others] = model.settings;
   const lines: ReadonlyArray<readonly [string, string | number | boolean]> = [
-    tickTime,
-    initLimit,
-    syncLimit,
     ["dataDir", model.dataDir],
     ["clientPort", model.clientPort],
-    ...others,
+    ...model.settings,
     // The admin server would occupy port 8080. ZooKeeper before 3.5 ignores this key.
     ["admin.enableServer", false],
     // ZooKeeper before 3.4.10 answers all commands and ignores this key.

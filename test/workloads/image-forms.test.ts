@@ -50,9 +50,9 @@ describe.each<[string, (stack: TerraformStack) => string]>([
     });
   });
 
-  test("changes nothing on a pool that lists it", () => {
-    const pool = { ecrRepositories: [`${REGISTRY}/shop`] };
-    expect(accessOf(clusterWith(imageIn, pool))).toEqual(accessOf(clusterWith(() => "nginx:1", pool)));
+  test("gets no warning on a pool that lists it", () => {
+    const { repositories, warnings } = accessOf(clusterWith(imageIn, { ecrRepositories: [`${REGISTRY}/shop`] }));
+    expect([[...new Set(repositories)], warnings]).toEqual([["shop"], []]);
   });
 });
 

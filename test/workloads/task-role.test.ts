@@ -149,7 +149,7 @@ test("an application in a later stack has its role there", () => {
   expect(Synthesized.of(team).resource("aws_iam_role", "Shop/TaskRole/role").assume_role_policy).toContain("remote_state");
 });
 
-test("an explicit TaskMetadata.ALLOWED raises the hop limit for containers, but keeps that of a deployed launch template", () => {
+test("an explicit TaskMetadata.ALLOWED raises the hop limit for containers", () => {
   const { stack, addPool } = clusterForRoles();
   const scaling = mesos.AgentScaling.between(1, 2);
   addPool("Allowed", ALLOWED);
@@ -165,8 +165,5 @@ test("an explicit TaskMetadata.ALLOWED raises the hop limit for containers, but 
     path.split("/")[0],
     (options as Record<string, unknown>).http_put_response_hop_limit,
   ]);
-  const kept = expect.stringMatching(/^\$\{lookup\(terraform_data\.\w+\.output, "hops", 1\)\}$/);
-  expect(Object.fromEntries(limits)).toMatchObject({ Allowed: 2, Default: 1, Plain: 1, Own: 1, Scaling: kept, Unchanged: 1 });
-  expect(synthesized.resource("terraform_data", "Scaling/Nodes/configuration").input).toHaveProperty("hops", 2);
-  expect(synthesized.resource("terraform_data", "Unchanged/Nodes/configuration").input).not.toHaveProperty("hops");
+  expect(Object.fromEntries(limits)).toMatchObject({ Allowed: 2, Default: 1, Plain: 1, Own: 1, Scaling: 2, Unchanged: 1 });
 });

@@ -45,7 +45,7 @@ export interface RemovableAgents {
  * Other members give a group a new key instead of replacing its instance. A replaced instance would also depend on the new members, and Terraform
  * would create them only after the drain.
  *
- * Terraform takes the program from the current stack, and its input from the state. The program must therefore accept the input of older versions.
+ * Terraform takes the program from the current stack, and its input from the state. The program must therefore accept every input that a state can hold.
  */
 export class AgentRemoval extends TerraformResource {
   /** Whatever must be destroyed before the drains depends on this resource. */

@@ -43,20 +43,13 @@ export class MachineTemplate {
     });
 
     const { keyName, monitoring, metadataOptions, creditSpecification } = instanceArguments(spec);
-    const formerHopLimit = metadataOptions.httpPutResponseHopLimit;
-    const raisedHopLimit = () => (aws.hopLimit === formerHopLimit ? undefined : aws.hopLimit);
 
     // A lookup finds new images, and tags can change with every apply. Neither must replace machines.
     this.configuration = new TerraformResource(nodes, "configuration", {
       terraformResourceType: "terraform_data",
       lifecycle: { ignoreChanges: ["input"] },
     });
-    this.configuration.addOverride("input", {
-      image: imageId,
-      device: image.rootDeviceName,
-      tags: this.tags,
-      hops: lazyValue(raisedHopLimit),
-    });
+    this.configuration.addOverride("input", { image: imageId, device: image.rootDeviceName, tags: this.tags });
     SharedTexts.of(this.configuration).addArguments(this.configuration, "triggers_replace");
     this.configuration.addOverride("triggers_replace", {
       image: spec.image._identity,
@@ -64,14 +57,11 @@ export class MachineTemplate {
     });
 
     const kept = (key: string) => this.configuration.getStringAttribute(`output.${key}`);
-    // A raised default must not replace deployed machines either, so it waits for the next change of their files.
-    const keptHopLimit = ref(`lookup(${terraformAddress(this.configuration)}.output, "hops", ${formerHopLimit})`);
-    const hopLimit = lazyValue(() => (raisedHopLimit() === undefined ? formerHopLimit : keptHopLimit));
     this.resource = new LaunchTemplate(nodes, "template", {
       namePrefix: `${name.slice(0, 90)}-`,
       imageId: kept("image"),
       keyName,
-      metadataOptions: { ...metadataOptions, httpPutResponseHopLimit: Token.asNumber(hopLimit) },
+      metadataOptions: { ...metadataOptions, httpPutResponseHopLimit: Lazy.numberValue({ produce: () => aws.hopLimit }) },
       // The provider drops the credits of a template without a burstable type. The group's types override this one.
       ...(instanceTypes.every(isBurstable) ? { instanceType: [...instanceTypes].sort()[0], creditSpecification } : {}),
       monitoring: monitoring === undefined ? undefined : { enabled: monitoring },

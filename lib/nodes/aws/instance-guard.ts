@@ -55,7 +55,7 @@ export class InstanceGuard {
 
   private system(): Need {
     const { spec, imageId } = this.aws;
-    // Instances of older versions have no tag. They are older than the record, which keeps its first system.
+    // An instance can lack the tag. It then has the system that the record was created with.
     const system = `try(machine.tags["${SYSTEM_TAG}"], self.input)`;
     return {
       property: `operatingSystem ${spec.operatingSystem.toString()}`,

@@ -164,7 +164,7 @@ export function instanceArguments(spec: MachineSpec) {
 /** Half of AWS's limit, because the provider's default tags and those for Prometheus need room too. */
 const MAX_TAGS_BESIDE_SYSTEM = 25;
 
-/** The tags of a fixed machine's instance. Without room for its system, it counts as an instance of an older version. */
+/** The tags of a fixed machine's instance. They include its system, if there is room for it. */
 export function instanceTags({ operatingSystem }: MachineSpec, tags: Record<string, string>): Record<string, string> {
   return Object.keys(tags).length > MAX_TAGS_BESIDE_SYSTEM ? tags : { ...tags, [SYSTEM_TAG]: operatingSystem.toString() };
 }

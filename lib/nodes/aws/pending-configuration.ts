@@ -42,7 +42,8 @@ export class BootRecord {
   }
 
   /**
-   * A Terraform expression that adds the names of changed settings to a list. Removed settings have no name, nor do those of older records.
+   * A Terraform expression that adds the names of changed settings to a list. Removed settings have no name, and a record
+   * can lack all names.
    *
    * @param key selects a machine of a pool
    */

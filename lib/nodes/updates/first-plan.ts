@@ -10,7 +10,7 @@ const VARIABLES = "/etc/default/";
 
 /**
  * Makes the plan that creates a machine print each long file as "known after apply". Otherwise, programs and units would be most of that plan.
- * The triggers keep their values, so no deployed step runs again, and later plans show every difference. Call it during synthesis.
+ * The triggers keep their values, so no step runs again, and later plans show every difference. Call it during synthesis.
  *
  * Pools do not use it. A plan prints their files only once, and `review` would wrongly report that those files depend on the network's stack.
  *

@@ -4,7 +4,6 @@ import { programChecksum } from "../../contracts/stack/program-checksum";
 import { Lazy, TerraformResource } from "../../core/terraform";
 import { machineFiles } from "../../machine/machine-contents";
 import { terraformAddress } from "../../terraform/dependencies";
-import { lazyTemplate, quotedTemplate } from "../../terraform/template";
 import { escapeTemplate } from "../../terraform/template-text";
 import { SharedTexts } from "../../terraform/texts/shared-texts";
 import { MachineBuilder } from "../machine-builder";
@@ -32,18 +31,10 @@ export function recordContents(pool: Construct, { builder, descriptionTrigger, m
   // After any change of an `input`, a plan prints all of it as the old `output`.
   contents.addOverride("triggers_replace", Lazy.anyValue({ produce: shown }));
 
-  // Deployed steps have the digest of the whole programs. Any other digest would run them again.
-  const digest = () => {
-    const programs = programsIn(machine(), builder).map(
-      ({ path, content }) => `${quotedTemplate(path)} = ${quotedTemplate(content)}`,
-    );
-    return `\${sha256(jsonencode(merge(${terraformAddress(contents)}.triggers_replace.machine, {${programs.join(", ")}})))}`;
-  };
-  configuration.addOverride("input", lazyTemplate(digest));
+  configuration.addOverride("input", `\${sha256(jsonencode(${terraformAddress(contents)}.triggers_replace.machine))}`);
   configuration.addOverride("triggers_replace", descriptionTrigger);
 
   SharedTexts.of(pool).addArguments(contents, "triggers_replace");
-  SharedTexts.of(pool).addArguments(configuration, "input");
   return configuration.getStringAttribute("input");
 }
 

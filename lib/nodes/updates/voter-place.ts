@@ -32,7 +32,7 @@ export class VoterPlace extends TerraformResource {
       this.addOverride("input", move.keeper === undefined ? place : [MOVING + move.keeper]);
       return;
     }
-    // Older versions have no record, and a new one must not let the plan pass.
+    // A state can lack the record, and a new one must not let the plan pass.
     const input = () => (this.isMoveExpected && move === undefined ? ["the old hosts"] : place);
     this.addOverride("input", lazyValue(input));
     const problem = `the voters are on \${join(", ", self.input)}, and a deployment cannot take their data to ${place.join(", ")}`;

@@ -1,7 +1,7 @@
 import { posix } from "node:path";
 import { checkLater } from "../../core/check-later";
 import { WarningDetails } from "../../core/warning-ids";
-import { ecrRepositoryOf, namesRepositoryDirectly } from "../../mesos/agents/images/image-repository";
+import { ecrRepositoryOf } from "../../mesos/agents/images/image-repository";
 import { Obstacle } from "../../mesos/agents/images/pool-images";
 import { IMesosAgentPool } from "../../mesos/cluster";
 import { warnAboutLogins } from "./registry-logins";
@@ -30,9 +30,8 @@ export function allowPulls(needs: TaskNeeds): void {
     if (repository === undefined) {
       warnAboutLogins(needs, image);
     } else {
-      const trustsList = !namesRepositoryDirectly(image, repository);
       needs.forEachPool((_, pool) => {
-        const obstacle = pool._facts?.images.allow(scope, repository, trustsList) ?? (() => IMPORTED);
+        const obstacle = pool._facts?.images.allow(scope, repository) ?? (() => IMPORTED);
         needs.keepForRunningTasks(pool._facts?.images.grantsFor(repository) ?? []);
         checkLater(scope, () => ({ warnings: [missingAccess(subject, pool, obstacle())] }));
       });

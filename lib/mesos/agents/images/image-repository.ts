@@ -1,5 +1,4 @@
 import { TerraformElement, TerraformStack } from "../../../core/terraform";
-import { TOKEN } from "../../../core/tokens";
 import { AwsElement, providerName } from "../../../terraform/aws-provider";
 import { argumentOf, elementOf, withoutConcatenations } from "../../../terraform/reference-sources";
 import { referenceOf } from "../../../terraform/references";
@@ -25,12 +24,6 @@ export function ecrRepositoryOf(image: string): string | undefined {
 
 export function isImageUri(url: string): boolean {
   return IMAGE_URI.test(identifierOf(url));
-}
-
-/** Whether an image starts with `repositoryUrl`, or with a registry in a literal domain. */
-export function namesRepositoryDirectly(image: string, url: string): boolean {
-  const domain = parseRepository(url)?.registry.split(TOKEN).at(-1);
-  return image.startsWith(url) && !isImageUri(url) && domain !== "";
 }
 
 /** Reads the resource or the data source behind a reference. Aspects can change the result until synthesis. */

@@ -81,26 +81,19 @@ export class PoolImages {
     return this.ownLogin !== undefined;
   }
 
-  /**
-   * Allows pulls from a repository. Returns a function for synthesis, because later constructs can bring their own login.
-   *
-   * @param trustsList whether an item of `ecrRepositories` suffices if it can match. Deployed pools list the images that version 0.5.0 did not
-   * recognize, and a second login would restart their agents
-   */
-  public allow(workload: Construct, url: string, trustsList = false): () => Obstacle | undefined {
+  /** Allows pulls from a repository. Returns a function for synthesis, because later constructs can bring their own login. */
+  public allow(workload: Construct, url: string): () => Obstacle | undefined {
     const key = comparable(url);
     // With flags.dockerConfig, the user has all credentials.
     if (this.handled.has(key) || this.settings.model.offer.repositories === undefined) {
       return () => this.lateObstacle(url);
     }
 
-    const listing = this.listingOf(url);
-    if (listing === "listed") {
+    if (this.listingOf(url) === "listed") {
       this.handled.add(key);
       return () => undefined;
     }
-    const unlisted = { reason: "its ecrRepositories lack the final name of the repository", fix: this.listIt };
-    const obstacle = this.obstacleFor(workload, url) ?? (trustsList && listing === "unknown" ? unlisted : undefined);
+    const obstacle = this.obstacleFor(workload, url);
     if (obstacle !== undefined) {
       return () => (this.listingOf(url) === "missing" ? obstacle : undefined);
     }
