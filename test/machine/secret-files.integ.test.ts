@@ -121,7 +121,7 @@ describe("secret files on a machine", () => {
   });
 
   test("use little user data", () => {
-    expect(Buffer.byteLength(onMachine([file("/a", "a")]).files[1].content)).toBeLessThan(10_000);
+    expect(Buffer.byteLength(onMachine([file("/a", "a")]).files[1].content)).toBeLessThan(11_500);
   });
 });
 

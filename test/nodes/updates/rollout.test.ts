@@ -209,7 +209,7 @@ describe("a pool", () => {
     expect(triggers.configuration).toMatch(/^\$\{terraform_data\.Agents_Nodes_configuration_\w+\.input\}$/);
     // A plan would print every file in an `input`, even if only one has changed.
     expect(json.resource("terraform_data", "Agents/Nodes/configuration").input).toMatch(
-      /^\$\{sha256\(jsonencode\(merge\(terraform_data\.Agents_Nodes_contents_\w+\.triggers_replace\.machine, /,
+      /^\$\{sha256\(jsonencode\(terraform_data\.Agents_Nodes_contents_\w+\.triggers_replace\.machine\)\)\}$/,
     );
   });
 

@@ -44,11 +44,10 @@ test("commands notice a change that is only in a stored text", () => {
   expect([json, changed].map((other) => haveSameResources({ json }, { json: other }))).toEqual([true, false]);
 });
 
-test("the plan of a pool shows a program as a checksum, but its steps keep the digest of the whole program", () => {
+test("the plan of a pool shows a program as a checksum", () => {
   const step = (id: string) => synthesized.resource("terraform_data", `Cluster/Agents/Nodes/${id}`);
 
   expect(step("contents").triggers_replace).toMatchObject({
     machine: { "/usr/local/sbin/write-secrets": expect.stringMatching(/^a program of the library, SHA-256 \w{64}$/) },
   });
-  expect(step("configuration").input).toContain('"/usr/local/sbin/write-secrets" = "#!/usr/bin/python3\\nimport ');
 });
