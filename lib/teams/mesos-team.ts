@@ -1,5 +1,5 @@
 import { Construct } from "constructs";
-import { PublishedTeam, teamDocumentName, teamParameterName } from "../contracts/teams/published";
+import { teamDocumentName, teamParameterName } from "../contracts/teams/published";
 import { TeamShare } from "../contracts/teams/share";
 import { SsmParameter } from "../core/aws";
 import { CATALOGUE, comparison } from "../marathon/applications/application-catalogue";
@@ -25,8 +25,9 @@ import { MesosTeamProps } from "./mesos-team-props";
 import { Shares } from "./share-checks";
 import { createTeamDocument, deleteOldVersions } from "./team-document";
 import { TeamFramework, teamFramework } from "./team-frameworks";
-import { publishedValue } from "./team-parameter";
+import { publishedValue, TeamAddresses } from "./team-parameter";
 import { createTeamPolicy } from "./team-policy";
+import { TeamProgram } from "./team-program";
 import { OwnedNames, resolveShare } from "./team-share";
 import { TeamTasks } from "./team-tasks";
 
@@ -41,7 +42,10 @@ import { TeamTasks } from "./team-tasks";
  * together with its Marathon, first detach its policy from everything outside of `roles`. A new team restarts Telegraf on the
  * masters.
  *
- * The share must fit into one document, which has room for about 50 task roles, or several hundred host names. If an update of
+ * The first team adds a program to the frameworks' machines, which restarts nothing. The program is too large for user data, so new
+ * machines download their configuration from S3. With `instanceProfileName`, your role must allow that.
+ *
+ * The share must fit into one document, which has room for about 100 task roles, or a thousand host names. If an update of
  * the platform fails, the team may keep its former share until a deployment succeeds.
  *
  * A team's definition can have 32,000 characters after gzip and base64, 1,000 instances, and a limit of memory up to eight times
@@ -88,8 +92,13 @@ export class MesosTeam extends Construct {
     this.teamName = owned.name;
 
     const documentName = teamDocumentName(this.clusterName, this.teamName);
-    const { python } = nodes.operatingSystem._facts;
-    const document = createTeamDocument(this, { name: documentName, python, tags, share: () => this.shareWith(owned) });
+    const machines = props.metronome?.nodes === nodes ? [this.marathon] : frameworks;
+    const document = createTeamDocument(this, {
+      name: documentName,
+      tags,
+      dependsOn: machines.flatMap((each) => TeamProgram.of(each.nodes).installed),
+      share: () => this.shareWith(owned),
+    });
     if (secrets.length > 0) {
       frameworks.forEach(({ service }) => FrameworkSecrets.of(service).add(this, document, secrets));
     }
@@ -106,7 +115,6 @@ export class MesosTeam extends Construct {
     const dependsOn = [deleteOldVersions(this, document, account)];
     new SsmParameter(this, "team-parameter", { name: parameterName, type: "String", value, tags, dependsOn });
 
-    const machines = props.metronome?.nodes === nodes ? [this.marathon] : frameworks;
     const instanceArns = machines.flatMap((each) => each.instanceArns);
     this.policyArn = createTeamPolicy(this, {
       teamName: owned.name,
@@ -152,7 +160,7 @@ export class MesosTeam extends Construct {
     };
   }
 
-  private published({ domain, publicDomain }: OwnedNames, { traefik }: MesosTeamProps, logGroup = ""): PublishedTeam {
+  private published({ domain, publicDomain }: OwnedNames, { traefik }: MesosTeamProps, logGroup = ""): TeamAddresses {
     return {
       format: 1,
       marathon: this.marathon.interfaceIds.join(" "),

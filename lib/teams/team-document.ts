@@ -1,19 +1,17 @@
 import { createHash } from "node:crypto";
-import { gzipSync } from "node:zlib";
 import { Construct } from "constructs";
-import { selfExtracting } from "../bundler/packed-text";
-import { program, pythonProgram } from "../bundler/program";
+import { program } from "../bundler/program";
 import { MAX_REQUEST_CHARACTERS, MAX_REQUEST_SECONDS, REQUEST_PARAMETER, STEP_PARAMETER } from "../contracts/teams/request";
 import { TeamShare } from "../contracts/teams/share";
 import { SsmDocument } from "../core/aws";
 import { checkLater } from "../core/check-later";
-import { Fn, TerraformResource } from "../core/terraform";
+import { TerraformResource } from "../core/terraform";
 import { TOKEN } from "../core/tokens";
 import { asciiJson, shellQuote } from "../machine/files/formats";
 import { localStep } from "../remote/local-step";
 import { HOUR } from "../remote/systems-manager-command";
-import { withGzipMargin } from "../terraform/gzip";
 import { lazyTemplate, referencesInJson, renderTemplate } from "../terraform/template";
+import { TEAM_PROGRAM } from "./team-program";
 
 export const DELETE_OLD_VERSIONS = program("terraform/aws-cli.sh", "terraform/delete-old-versions.sh");
 
@@ -25,55 +23,47 @@ const MAX_DELAY_SECONDS = 300;
 const TOO_LATE =
   "mesos-constructs: the request is more than five minutes old, so the machine has refused it. Nothing has changed";
 
+const NO_PROGRAM = `mesos-constructs: this machine lacks ${TEAM_PROGRAM}, so nothing has changed; ask the platform to deploy its stack, or to repair the machine`;
+
 /** A reference is usually the ARN of a role, or shorter. */
-const REFERENCE_LENGTH = 120;
-
-/** The part of a reference that differs from the others, and that gzip cannot shorten. */
-const RANDOM_LENGTH = 32;
-
-/** Packing takes half a second, and all teams have the same program. */
-let packedCache: readonly string[] | undefined;
+const REFERENCE = "x".repeat(120);
 
 export interface TeamDocumentProps {
   readonly name: string;
-  readonly python: string;
   readonly tags?: Record<string, string>;
+  /** The steps that install `TEAM_PROGRAM`. */
+  readonly dependsOn: TerraformResource[];
   /** Called during synthesis. */
   readonly share: () => TeamShare;
 }
 
 /**
- * Creates the only document that a team may send.
+ * Creates the only document that a team may send. It starts `TEAM_PROGRAM` with the share, which no parameter can change.
  *
  * A change updates it in place, so the team keeps its former document until everything that the new one needs is ready. Terraform would
  * delete a replaced document before all of that.
  */
-export function createTeamDocument(scope: Construct, { name, python, tags, share }: TeamDocumentProps): SsmDocument {
+export function createTeamDocument(scope: Construct, { name, tags, dependsOn, share }: TeamDocumentProps): SsmDocument {
   // Systems Manager would read Docker's template for log streams as a parameter.
   const shareText = () => asciiJson(share()).replaceAll("{{", String.raw`\u007b\u007b`);
-  const contentWith = (text: string) => documentContent(name, python, text);
-  const fitsUncompressed = () => contentWith(withTypicalValues(shareText())).length <= MAX_DOCUMENT_BYTES;
+  const content = () => documentContent(name, shareText());
   const template = (text: () => string) => lazyTemplate(() => renderTemplate(referencesInJson(text())));
 
-  // Plans and snapshots show the share here, where it is never compressed.
+  // Plans and snapshots show the share here, field by field. In the document, it is one long line.
   const summary = new TerraformResource(scope, "team-share", { terraformResourceType: "terraform_data" });
   summary.addOverride("triggers_replace", {
-    program: sha256(contentWith("")),
+    program: createHash("sha256").update(documentContent(name, "")).digest("hex"),
     share: template(shareText),
   });
 
-  const compressedShare = Fn.base64gzip(summary.getStringAttribute("triggers_replace.share"));
-  const content = () => contentWith(fitsUncompressed() ? shareText() : `"${compressedShare}"`);
-
   checkLater(scope, () => {
-    const compressed = gzipSync(withTypicalValues(shareText())).toString("base64");
-    const length = contentWith('""').length + withGzipMargin(compressed.length);
-    const what = `the team's share and its program must fit into the ${MAX_DOCUMENT_BYTES} bytes of a document`;
+    const { length } = content().replace(TOKEN, REFERENCE);
+    const what = `the team's share must fit into the ${MAX_DOCUMENT_BYTES} bytes of a document`;
     const fix = "use wildcards in hosts, or fewer secrets and task roles";
     return { errors: length > MAX_DOCUMENT_BYTES ? [{ what, got: length, fix }] : [] };
   });
 
-  return new SsmDocument(scope, "team-document", { name, documentType: "Command", content: template(content), tags });
+  return new SsmDocument(scope, "team-document", { name, documentType: "Command", content: template(content), tags, dependsOn });
 }
 
 /**
@@ -91,20 +81,13 @@ export function deleteOldVersions(scope: Construct, document: SsmDocument, accou
   return step;
 }
 
-function sha256(text: string): string {
-  return createHash("sha256").update(text).digest("hex");
-}
-
-function withTypicalValues(text: string): string {
-  return text.replace(TOKEN, (token) => sha256(token).slice(0, RANDOM_LENGTH).padStart(REFERENCE_LENGTH, "x"));
-}
-
-function documentContent(name: string, python: string, share: string): string {
-  packedCache ??= selfExtracting(pythonProgram("team.release"));
+function documentContent(name: string, share: string): string {
   const runCommand = [
     ...program("terraform/machine-commands.sh")
       .split("\n")
       .filter((line) => !/^(#|$)/.test(line)),
+    // A shell would run an empty file, and report a success.
+    `[ -s ${TEAM_PROGRAM} ] || { echo ${shellQuote(NO_PROGRAM)} >&2; exit 1; }`,
     `set -- {{ ${STEP_PARAMETER} }}`,
     // With the document's name in each path, a team reaches only its own places and output.
     `own=${shellQuote(name)}.$2 place= numbered=`,
@@ -115,13 +98,9 @@ function documentContent(name: string, python: string, share: string): string {
     "  *) work=$(mktemp -d) || exit 1 ;;",
     "esac",
     `trap 'rm -rf "$work" $place' EXIT`,
-    `cat > "$work/packed" <<'PACKED'`,
-    ...packedCache,
-    "PACKED",
-    `${python} "$work/packed" "$work/program" || exit 1`,
-    `${python} "$work/program" > "$work/out" 2> "$work/errors" 8<&- <<'INPUT'`,
+    `${TEAM_PROGRAM} > "$work/out" 2> "$work/errors" 8<&- <<'INPUT'`,
     `{"share": ${share},`,
-    `"request": "{{ ${REQUEST_PARAMETER} }}"}`,
+    `"step": "{{ ${STEP_PARAMETER} }}", "request": "{{ ${REQUEST_PARAMETER} }}"}`,
     "INPUT",
     "status=$?",
     `eval "$(printing_result '"$work/out"' '"$work/errors"' "$numbered")"`,
@@ -143,6 +122,7 @@ function documentContent(name: string, python: string, share: string): string {
       [STEP_PARAMETER]: {
         type: "String",
         description: "Names and dates a request, so that its team can read the progress, and it cannot start late.",
+        // Without a default, a request that lacks it would fail without an explanation.
         default: "none",
         allowedPattern: "^(none|time|reserve [0-9a-f]{16}|(run|read) [0-9a-f]{16} (0|[1-9][0-9]{0,9}))$",
       },

@@ -9,6 +9,7 @@ import { FrameworkApi } from "../workloads/framework-api";
 /** A framework, as a team's document reaches it. */
 export interface TeamFramework<Api = FrameworkApi> {
   readonly service: Construct;
+  readonly nodes: INodes;
   readonly api: Api;
   readonly client: ApiEndpoint;
   readonly instanceArns: readonly string[];
@@ -43,6 +44,7 @@ export function teamFramework<Api extends FrameworkApi & { readonly version: str
 
   return {
     service,
+    nodes,
     api,
     client,
     instanceArns: aws.machines.map(({ resource }) => resource.getStringAttribute("arn")),

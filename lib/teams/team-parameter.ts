@@ -13,8 +13,11 @@ const REFERENCE = "x".repeat(100);
 
 const DIGEST = "<digest>";
 
+/** The fields of a team's parameter that do not follow from its share. */
+export type TeamAddresses = Omit<PublishedTeam, "version" | "additions" | "allowed">;
+
 /** The value of a team's parameter, as a Terraform template. */
-export function publishedValue(addresses: PublishedTeam, share: TeamShare): string {
+export function publishedValue(addresses: TeamAddresses, share: TeamShare): string {
   const { hosts, publicHosts, parameterPrefixes, secretArnPrefixes, constraints, dockerParameters, taskRoles } = share;
   const lists: Record<AllowedList, readonly string[]> = {
     taskRoles: Object.keys(taskRoles),

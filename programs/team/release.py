@@ -1,10 +1,7 @@
-"""The fixed program of a team's document. Its input has the platform's `share`, and the team's untrusted `request`."""
+"""The program that a team's document starts. Its input has the platform's `share`, and the team's untrusted `step` and `request`."""
 
-import base64
-import json
 import os
 import sys
-import zlib
 
 from programs.api.aliases import Json
 from programs.api.deploy import deploy
@@ -24,6 +21,11 @@ from programs.team.variables import add_prefix
 # As in lib/contracts/teams/request.ts.
 RUN_RESULT = "mesos-constructs: exit status "
 SIGN_OF_SETUP = "/var/lib/mesos-constructs/health.json"
+
+WITHOUT_TIME = (
+    "mesos-constructs: the request has no time, so nothing has changed. The team's project has version 0.5.0 of this library, "
+    "which is too old for the platform; upgrade it, and deploy again"
+)
 
 
 def accepted_request(share, encoded):
@@ -78,10 +80,11 @@ def carry_out(share, asked):
 def serve_team():
     # type: () -> None
     given = read_input()
-    share = given["share"]
-    if is_text(share):
-        share = json.loads(zlib.decompress(base64.b64decode(share), 16 + zlib.MAX_WBITS).decode("utf-8"))
-    carry_out(share, accepted_request(share, given["request"]))
+    asked = accepted_request(given["share"], given["request"])
+    # The document checks the age of a request only in this step. The probe that asks for the time has none.
+    if asked["action"] != "probe" and not given["step"].startswith("run "):
+        sys.exit(WITHOUT_TIME)
+    carry_out(given["share"], asked)
 
 
 if __name__ == "__main__":

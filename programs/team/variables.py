@@ -25,7 +25,7 @@ def add_prefix(task, prefix):
 
 def variables_in_container(task):
     # type: (Json) -> Json
-    """A variable that an operator has added has no prefix, and neither has any of a release by version 0.5.0."""
+    """A deployed application can have variables without the prefix, such as those that an operator has added."""
     parameters = docker_of(task).get("parameters") or []
     prefix = "".join(each["value"] for each in parameters if each["key"] == PREFIX_PARAMETER)
     variables = sorted((task.get("env") or {}).items())

@@ -92,7 +92,7 @@ read_result() {
   status=$(head -n 1 "$work/result")
 }
 
-# await_result SECONDS [REMARK]: waits for the end of the command, and sets status. If the variable follows is set, prints its output meanwhile.
+# await_result SECONDS: waits for the end of the command, and sets status. If the variable follows is set, prints its output meanwhile.
 await_result() {
   sent=$(date +%s)
   started=
@@ -112,7 +112,7 @@ await_result() {
     [ -n "$started" ] || [ "$waited" -lt 300 ] ||
       give_up "$INSTANCE has not started the command $id after five minutes; check that the machine and its SSM agent are running"
     [ "$waited" -lt $(($1 + 120)) ] || give_up "$INSTANCE has not finished the command $id after $1 seconds: $status"
-    remind_in_step "still waiting for the command $id on $INSTANCE: $status${2:-}"
+    remind_in_step "still waiting for the command $id on $INSTANCE: $status"
     pause_between_requests $((waited < 30 ? 2 : 5))
     [ -z "$follows" ] || [ -z "$started" ] || show_progress $(($(date +%s) - sent))
   done

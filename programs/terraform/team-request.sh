@@ -4,15 +4,14 @@
 
 trap 'rm -rf "$work"' EXIT
 
-# Names the request's place and its output on the machine. Empty if the platform is too old for that.
+# Names the request's place and its output on the machine.
 key=$(od -An -N8 -tx1 /dev/urandom | tr -d ' \n')
 probe_step="reserve $key"
 probed=
 
 # send REQUEST STEP: after a lost answer, the AWS CLI's own retries would send the command again
 send() {
-  step=${key:+",\"step\":[\"$2\"]"}
-  once aws_cli ssm send-command --instance-ids "$INSTANCE" --document-name "$DOCUMENT" --parameters "{\"request\":[\"$1\"]$step}" \
+  once aws_cli ssm send-command --instance-ids "$INSTANCE" --document-name "$DOCUMENT" --parameters "{\"request\":[\"$1\"],\"step\":[\"$2\"]}" \
     --query Command.CommandId --region "$REGION" --output text
 }
 
@@ -23,17 +22,14 @@ send_reader() {
 # probe INTERFACE: for try_candidates
 probe() {
   INSTANCE=$(patiently instance_of "$1") && [ "$INSTANCE" != None ] || return 0
-  until id=$(repeat_after "$THROTTLED" send "$PROBE" "$probe_step"); do
-    # Up to version 0.5.0, the document has no parameter `step`.
-    if [ -z "$key" ] || ! grep -qF "(InvalidParameters)" "$work/errors"; then
-      cat "$work/errors" >&2
-      return 0
-    fi
-    key=
-  done
+  if ! id=$(repeat_after "$THROTTLED" send "$PROBE" "$probe_step"); then
+    cat "$work/errors" >&2
+    return 0
+  fi
   await_probe
   [ -n "$verdict" ] || cat "$work/errors" >&2
-  [ "$verdict" = Success ] && [ -n "$key" ] || return 0
+  [ "$verdict" != Failed ] || invocation StandardErrorContent >&2 || true
+  [ "$verdict" = Success ] || return 0
   # The request has the time of the machine that checks its age, because this computer's clock can be wrong.
   probed=$(patiently invocation StandardOutputContent | sed -n 's/^time \([0-9]*\)$/\1/p')
   [ -n "$probed" ] || verdict=
@@ -43,6 +39,9 @@ choose_instance() {
   # A removal has only the values of the last apply, and the platform can have different machines by now.
   published=$(patiently aws_cli ssm get-parameter --name "$PARAMETER" --query Parameter.Value --region "$REGION" --output text) ||
     fail "cannot read $PARAMETER in $REGION; use credentials with the team's policy, and check that the platform still has the team"
+  version=$(printf '%s\n' "$published" | sed -n 's/.*"version": *"\([0-9A-Za-z.+-]*\)".*/\1/p')
+  [ -n "$version" ] ||
+    fail "the platform has version 0.5.0 of this library, which is too old for this project; ask the platform to upgrade, and to deploy its stack"
   candidates=$(printf '%s\n' "$published" | sed -n "s/.*\"$FRAMEWORK\": *\"\([a-z0-9 -]*\)\".*/\1/p")
   [ -n "$candidates" ] || fail "the team cannot use $FRAMEWORK; ask the platform to set jobs in addTeam()"
 
@@ -61,7 +60,6 @@ choose_instance() {
 # A team cannot cancel a command, because IAM cannot limit that to its own.
 give_up() {
   echo "mesos-constructs: $1" >&2
-  [ -n "$key" ] || fail "the command can still run, even hours later; ask the platform to cancel it before you try again"
   fail "the command can still run if the machine has already started it; check its result in Systems Manager before you try again"
 }
 
@@ -71,14 +69,11 @@ if ! id=$(repeat_after "$THROTTLED" send "$REQUEST" "run $key $probed"); then
   cat "$work/errors" >&2
   fail "Systems Manager did not confirm the command for $INSTANCE; see the error above"
 fi
-follows=${key:+${SHOWS_PROGRESS:-}}
-without_progress=
-[ -n "$key" ] || without_progress="; its output follows at its end until the platform upgrades mesos-constructs"
-await_result "$SECONDS_TO_RUN" "$without_progress"
-show_output "$key"
+follows=${SHOWS_PROGRESS:-}
+await_result "$SECONDS_TO_RUN"
+show_output numbered
 # Synthesis has accepted the request, so the two sides can have different versions.
 if [ "$status" != Success ] && grep -q 'refused for the team' "$work/result"; then
-  version=$(printf '%s\n' "$published" | sed -n 's/.*"version": *"\([0-9A-Za-z.+-]*\)".*/\1/p')
-  echo "mesos-constructs: the platform has version ${version:-0.5.0} of this library; if this project has a newer one, ask the platform to upgrade" >&2
+  echo "mesos-constructs: the platform has version $version of this library; if this project has a newer one, ask the platform to upgrade" >&2
 fi
 [ "$status" = Success ] || fail "the command $id on $INSTANCE ended with $status"

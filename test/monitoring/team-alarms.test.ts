@@ -1,6 +1,7 @@
 import { parse } from "@iarna/toml";
 import { MesosClusterProps, MetricsDestination, SynthesizedCluster } from "../../lib";
 import { restartTriggers } from "../../lib/machine/services/restart-triggers";
+import { TEAM_PROGRAM } from "../../lib/teams/team-program";
 import { newCluster } from "../cluster/clusters";
 import { Synthesized } from "../support/cluster";
 import { prometheus } from "./monitored";
@@ -60,7 +61,8 @@ describe("two teams", () => {
     const triggers = restartTriggers(after.cluster.nodes._machines.builders[0].fragments.map(({ fragment }) => fragment));
     const restarted = triggers.filter(({ inputs }) => changed.some(({ path }) => inputs.some((input) => path.startsWith(input))));
 
-    expect(changed.filter(({ name, path }) => !name.includes("master") || !path.startsWith(DIRECTORY))).toEqual([]);
+    const isExpected = (path: string) => path.startsWith(DIRECTORY) || path === TEAM_PROGRAM;
+    expect(changed.filter(({ name, path }) => !name.includes("master") || !isExpected(path))).toEqual([]);
     expect(restarted.map(({ service }) => service)).toEqual(["telegraf"]);
   });
 });

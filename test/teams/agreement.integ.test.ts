@@ -191,7 +191,6 @@ test("a plan names the construct, the value, and the share", () => {
   );
 });
 
-test("a plan leaves the share to the machine if the platform has version 0.5.0", () => {
-  const { version: _, additions: __, allowed: ___, ...older } = published;
-  expect(plan(older).flatMap(({ refusals }) => refusals)).toEqual([]);
+test("a plan leaves a list to the machine if the parameter has no room for it", () => {
+  expect(plan({ ...published, allowed: {} }).flatMap(({ refusals }) => refusals)).toEqual([]);
 });

@@ -158,7 +158,7 @@ describe.each(PYTHONS)("with %s", (python) => {
   });
 });
 
-test("the requests of version 0.5.0 keep working", async () => {
+test("the removals in the states of released versions keep working", async () => {
   const verdicts = await verdictsOf("python3", share, RELEASED.map(encoded));
   expect(verdicts).toEqual(RELEASED.map(() => ({ input: expect.anything() })));
 });

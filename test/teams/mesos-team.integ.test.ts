@@ -1,10 +1,21 @@
 import { spawnSync } from "node:child_process";
 import { Fn, TerraformStack } from "cdktf";
 import { MachineAccess, MesosCluster, MesosTeam, MesosTeamProps, SynthesizedCluster, TaskMetadata } from "../../lib";
+import { pythonProgram } from "../../lib/bundler/program";
+import { TEAM_PROGRAM } from "../../lib/teams/team-program";
 import { newCluster, warningIds } from "../cluster/clusters";
 import { newStack, Synthesized } from "../support/cluster";
+import { savedDirectory } from "../support/inputs/user-files";
 import { clusterForRoles } from "../support/stacks/task-roles";
-import { applicationRequest, clusterForTeams, documentOf, encoded, filledScript, SHOP } from "../support/stacks/team-machine";
+import {
+  applicationRequest,
+  clusterForTeams,
+  documentOf,
+  encoded,
+  filledScript,
+  SHOP,
+  withProgram,
+} from "../support/stacks/team-machine";
 
 describe("a team", () => {
   const { stack, addTeam } = clusterForTeams();
@@ -12,10 +23,10 @@ describe("a team", () => {
   const synthesized = Synthesized.of(stack);
   const { script, parameters } = documentOf(stack);
 
-  test("changes only Telegraf's files on machines, and has no warning", () => {
+  test("changes only its program and Telegraf's files on machines, and has no warning", () => {
     const filesIn = (each: TerraformStack) =>
       SynthesizedCluster.fromStack(each).machines.map(({ files }) =>
-        files.filter(({ path }) => !path.startsWith("/etc/telegraf/")),
+        files.filter(({ path }) => path !== TEAM_PROGRAM && !path.startsWith("/etc/telegraf/")),
       );
     expect(filesIn(stack)).toEqual(filesIn(clusterForTeams().stack));
     expect(warningIds(stack)).toEqual([]);
@@ -24,7 +35,7 @@ describe("a team", () => {
   test("has a document that takes its request only as base64, in one place", () => {
     expect([Object.keys(parameters), script.match(/\{\{.{0,11}/g)]).toEqual([
       ["request", "step"],
-      ["{{ step }}", "{{ request }}"],
+      ["{{ step }}", '{{ step }}", ', "{{ request }}"],
     ]);
     const values = [encoded({}), 'a"', "a\nINPUT", "a\\", "$(a)", "{{ssm:a}}", ""];
     expect(values.filter((value) => new RegExp(parameters.request.allowedPattern).test(value))).toEqual([values[0]]);
@@ -55,11 +66,16 @@ describe("a team", () => {
     expect([...accepted, ...refused].filter((value) => new RegExp(parameters.step.allowedPattern).test(value))).toEqual(accepted);
   });
 
+  const removal = { action: "remove-application", id: "/shop/api", seconds: 1, retain: true };
+  const dated = () => `run 0123456789abcdef ${Math.floor(Date.now() / 1000)}`;
+
   test.each([
-    [{ action: "remove-application", id: "/shop/api", seconds: 1, retain: true }, 0, "keeping /shop/api"],
-    [applicationRequest({}, { action: "shell" }), 1, "refused for the team shop"],
-  ])("has a script that reports the program's result (%#)", (request, expected, text) => {
-    const input = filledScript(script, "/nonexistent", encoded(request));
+    [removal, dated, 0, "keeping /shop/api"],
+    [applicationRequest({}, { action: "shell" }), dated, 1, "refused for the team shop"],
+    [{ ...removal, id: "/blog/api", share: { name: "blog" } }, dated, 1, "refused for the team shop"],
+    [removal, () => parameters.step.default, 1, "has version 0.5.0 of this library"],
+  ])("has a script that reports the program's result (%#)", (request, step, expected, text) => {
+    const input = filledScript(withProgram(script, pythonProgram("team.release")), savedDirectory({}), encoded(request), step());
     const { status, stdout, stderr } = spawnSync("sh", { input, encoding: "utf8" });
     expect([status, expected === 0 ? stdout : stderr]).toEqual([expected, expect.stringContaining(text)]);
   });
@@ -75,7 +91,7 @@ describe("a team", () => {
 
   test("appears in a snapshot with its share, and without its program", () => {
     const text = JSON.stringify(SynthesizedCluster.fromStack(stack).resources);
-    expect([text.includes("*.shop.corp"), text.includes("PACKED")]).toEqual([true, false]);
+    expect([text.includes("*.shop.corp"), text.includes("runCommand")]).toEqual([true, false]);
   });
 });
 
@@ -154,15 +170,15 @@ test("a share must leave out the platform's definitions, name its Traefik, and f
   );
 });
 
-test("a share with 40 task roles and 400 hosts fits into its document, because Terraform compresses it", () => {
+test("a document has room for 100 task roles, or a thousand hosts", () => {
   const { stack, addTeam } = clusterForTeams();
   const roles = addTeam("Shop", SHOP);
-  Array.from({ length: 40 }, (_, index) => roles.addTaskRole(`role-${index}`));
-  addTeam("Blog", { hosts: Array.from({ length: 400 }, (_, index) => `customer-${index * 7919}.blogs.corp.example.org`) });
+  Array.from({ length: 100 }, (_, index) => roles.addTaskRole(`role-${index}`));
+  addTeam("Blog", { hosts: Array.from({ length: 1000 }, (_, index) => `customer-${index * 7919}.blogs.corp.example.org`) });
 
-  for (const { content } of Object.values(Synthesized.of(stack).resources("aws_ssm_document"))) {
-    expect(content).toMatch(/base64gzip\(terraform_data\.\w+_team-share_\w+\.triggers_replace\.share\)/);
-  }
+  expect([Object.keys(documentOf(stack).share.taskRoles).length, documentOf(stack, "Blog").share.hosts.length]).toEqual([
+    100, 1000,
+  ]);
   expect(stack.node.findAll().flatMap(({ node }) => node.validate())).toEqual([]);
 });
 

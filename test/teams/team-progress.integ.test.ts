@@ -1,6 +1,7 @@
 import { spawnSync } from "node:child_process";
 import { mkdirSync, readdirSync, writeFileSync } from "node:fs";
 import { TEAM_REQUEST } from "../../lib/contracts/teams/call";
+import { TEAM_PROGRAM } from "../../lib/teams/team-program";
 import { CLOCK } from "../remote/run-command";
 import { clusterForTeams, documentOf, filledScript, withProgram } from "../support/stacks/team-machine";
 import { HANGS, inFolder } from "../support/tools";
@@ -24,7 +25,7 @@ const [shop, blog] = ["Shop", "Blog"].map((id) => withProgram(documentOf(stack, 
 /** Runs the document in the file `document`. The release ends after 40 seconds, and the AWS CLI then prints "ended". */
 const AWS = String.raw`cd "$TMPDIR"
 case "$*" in
-  *get-parameter*) echo '{"marathon":"eni-1"}' ;;
+  *get-parameter*) echo '{"marathon":"eni-1","version":"1.0.0"}' ;;
   *describe-network*) echo i-1 ;;
   *send-command*)
     field() { echo "$2" | sed "s/.*\"$1\":\[\"\([^\"]*\).*/\1/"; }
@@ -86,7 +87,7 @@ test("requests leave a worker of the SSM agent free for their progress", () => {
 });
 
 describe("a team's document", () => {
-  const script = withProgram(shop, 'print("deployed")');
+  const script = withProgram(documentOf(stack).script, 'print("deployed")');
 
   test.each([
     [240, { status: 0, stdout: "1:deployed\n", stderr: "" }],
@@ -99,7 +100,15 @@ describe("a team's document", () => {
     });
   });
 
-  test("runs a request without a time, as version 0.5.0 sends it", () => {
-    expect(runDocument(script, "/nonexistent", "none")).toMatchObject({ status: 0, stdout: "deployed\n" });
+  test.each(["missing", "empty"])("fails if the machine's program is %s, and leaves no files", (name) => {
+    inFolder((folder) => {
+      writeFileSync(`${folder}/empty`, "", { mode: 0o755 });
+      const broken = documentOf(stack).script.replaceAll(TEAM_PROGRAM, `${folder}/${name}`);
+      for (const step of [`reserve ${KEY}`, `run ${KEY} ${Math.floor(Date.now() / 1000)}`]) {
+        const stderr = expect.stringMatching(/this machine lacks .*ask the platform to deploy/);
+        expect(runDocument(broken, folder, step)).toMatchObject({ status: 1, stdout: "", stderr });
+      }
+      expect(readdirSync(folder)).toEqual(["empty"]);
+    });
   });
 });

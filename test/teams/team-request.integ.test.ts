@@ -9,7 +9,7 @@ const refuse = (code: string) => `echo "An error occurred (${code})" >&2; exit 2
 function send(fault: string, framework = "marathon") {
   const aws = `case "$*" in
     ${fault} ;;
-    *get-parameter*) echo '{"format":1,"marathon":"eni-1 eni-2","metronome":""}' ;;
+    *get-parameter*) echo '{"format":1,"marathon":"eni-1 eni-2","metronome":"","version":"0.7.1"}' ;;
     *describe-network*) echo "i-\${6#eni-}" ;;
     *send-command*probe*) echo probe ;;
     *send-command*) echo release ;;
@@ -53,9 +53,16 @@ describe("a team's request", () => {
     expect(send(fault)).toMatchObject({ status: 0, receivers: ["i-1"], stdout: expect.stringContaining("machines are busy") });
   });
 
-  test("works with a platform whose document has only one parameter", () => {
-    const result = send(`*send-command*step*) ${refuse("InvalidParameters")}`);
-    expect(result).toMatchObject({ status: 0, receivers: ["i-1"], stdout: `${SENDING} to i-1\ndeployed\n`, stderr: "" });
+  test("is not sent to a platform that publishes no version", () => {
+    const { status, stderr, calls } = send(`*get-parameter*) echo '{"format":1,"marathon":"eni-1"}'`);
+    expect([status, calls.filter((call) => call.includes("send-command"))]).toEqual([1, []]);
+    expect(stderr).toMatch(/^.*the platform has version 0\.5\.0 .*ask the platform to upgrade.*\n$/);
+  });
+
+  test("shows why the probe of a machine has failed", () => {
+    const fault = '*"--query StandardErrorContent"*) echo this machine lacks the program ;; *invocation*) echo Failed';
+    const stderr = expect.stringMatching(/lacks the program[^]*nothing has changed/);
+    expect(send(fault)).toMatchObject({ status: 1, receivers: [], stderr });
   });
 
   test("is repeated after throttling", () => {
@@ -73,14 +80,10 @@ describe("a team's request", () => {
     expect(send(fault)).toMatchObject({ status: 1, receivers, stderr: expect.stringContaining(text) });
   });
 
-  test.each([
-    ["0.5.0", ""],
-    ["0.7.1", ',"version":"0.7.1"'],
-  ])("names the platform's version %s after a refusal, and after no other failure", (version, field) => {
+  test("names the platform's version after a refusal, and after no other failure", () => {
     const failing = (text: string) =>
-      send(`*get-parameter*) echo '{"marathon":"eni-1"${field}}' ;;
-        *invocation*release*) printf '%s\\n' Failed '' mesos-constructs-standard-error '${text}'`).stderr;
-    expect(failing("refused for the team shop: tty is not available")).toContain(`the platform has version ${version} of`);
+      send(`*invocation*release*) printf '%s\\n' Failed '' mesos-constructs-standard-error '${text}'`).stderr;
+    expect(failing("refused for the team shop: tty is not available")).toContain("the platform has version 0.7.1 of");
     expect(failing("timed out")).not.toContain("the platform has version");
   });
 

@@ -27,7 +27,9 @@ afterEach(async () => {
 });
 
 function send(...requests: object[]) {
-  const runs = requests.map((request) => ({ input: JSON.stringify({ share, request: encoded(request) }) }));
+  const runs = requests.map((request) => ({
+    input: JSON.stringify({ share, step: "run 0123456789abcdef 1800000000", request: encoded(request) }),
+  }));
   return runEach("python3", FAKE_CLOCK + pythonProgram("team.release"), runs);
 }
 

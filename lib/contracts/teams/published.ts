@@ -11,11 +11,6 @@ export function teamDocumentName(cluster: string, team: string): string {
   return `mesos-constructs.${cluster}.${team}`;
 }
 
-/** The temporary application of a `RunCommand`. It is in the team's group, so the team's roles trust it. */
-export function teamRunId(team: string, suffix: string): string {
-  return `/${team}/run-${suffix}`;
-}
-
 /** What the platform publishes for a team. Teams upgrade on their own, so fields can only be added. */
 export interface PublishedTeam {
   readonly format: 1;
@@ -33,15 +28,12 @@ export interface PublishedTeam {
   readonly publicDomain: string;
   /** The log group of all of the team's tasks, whose IDs name the streams. Empty without `taskLogs`. */
   readonly logGroup: string;
-
-  // Version 0.5.0 publishes none of the following.
-
   /** The version of the platform's library. */
-  readonly version?: string;
+  readonly version: string;
   /** The digest of what the machine adds to definitions. A new one makes the team's next deployment release all of them. */
-  readonly additions?: string;
+  readonly additions: string;
   /** What a team's plan checks. A list is missing if the parameter has no room for it. */
-  readonly allowed?: Partial<Record<AllowedList, readonly string[]>>;
+  readonly allowed: Partial<Record<AllowedList, readonly string[]>>;
 }
 
 /** Each list has the same name in the team's share. That of `taskRoles` has only their names. */

@@ -4,7 +4,7 @@
 export const REQUEST_PARAMETER = "request";
 
 /**
- * The optional parameter that lets a team follow a request, which it names with a random key.
+ * The parameter that lets a team follow a request, which it names with a random key. Only `run` allows more than a probe.
  *
  * - `reserve KEY`: after the request, which is a probe, take a place on the machine, or fail with the output `Busy`. Then do as `time`
  * - `time`: after the request, which is a probe, print `time SECONDS` by the machine's clock

@@ -2,13 +2,18 @@ import { ApiEndpoint } from "../programs/framework-inputs";
 
 /** The input of `programs/team/release.py`. */
 export interface TeamInput {
-  /** If the document would be too large, its JSON after gzip and base64. */
-  readonly share: TeamShare | string;
+  readonly share: TeamShare;
+  /** The value of `STEP_PARAMETER`. Systems Manager inserts it. */
+  readonly step: string;
   /** A `TeamRequest` after gzip and base64. Systems Manager inserts it. */
   readonly request: string;
 }
 
-/** What a team may use, and what the machine adds to its definitions. It is in the same document as the program that reads it. */
+/**
+ * What a team may use, and what the machine adds to its definitions.
+ *
+ * An upgrade reaches the machines' program before the team's document, and teams release in between. So a new field must be optional.
+ */
 export interface TeamShare {
   readonly name: string;
   readonly domain: string;

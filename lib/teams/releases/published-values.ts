@@ -3,6 +3,7 @@ import { TeamNames } from "../../contracts/teams/call";
 import { AllowedList, PublishedTeam, teamParameterName } from "../../contracts/teams/published";
 import { checkLater } from "../../core/check-later";
 import { Fn, propertyAccess, TerraformDataSource, TerraformLocal, Token } from "../../core/terraform";
+import { SUPPORTED_PLATFORM } from "../../migrations/team-platform";
 import { providerFor } from "../../terraform/aws-provider";
 
 /** What to say if a stack needs a value that the platform has left empty. */
@@ -31,13 +32,14 @@ export class PublishedValues extends Construct {
     // If the parameter is missing, Terraform's error shows only this name.
     this.source.overrideLogicalId(`clusterName_${clusterName}_teamName_${teamName}`);
     this.source.addOverride("name", teamParameterName(clusterName, teamName));
+    this.updateConditions();
     this.arn = this.source.getStringAttribute("arn");
     this.region = Token.asString(Fn.element(Fn.split(":", this.arn), 3));
 
     // The provider marks every value as sensitive, which would hide the output of the steps.
     const values = new TerraformLocal(this, "values", Fn.jsondecode(Fn.nonsensitive(this.source.getStringAttribute("value"))));
     this.values = `local.${values.friendlyUniqueId}`;
-    this.additions = `\${try(${this.values}.additions, "")}`;
+    this.additions = `\${${this.values}.additions}`;
     const field = (name: keyof PublishedTeam) => Token.asString(propertyAccess(values.expression, [name]));
     this.routing = {
       domain: field("domain"),
@@ -53,17 +55,22 @@ export class PublishedValues extends Construct {
     checkLater(scope, () => ({ errors: providerFor(this, this.source) === undefined ? [noProvider] : [] }));
   }
 
-  /** Terraform expression of a list of the share. It fails if the platform does not publish that list. */
+  /** Terraform expression of a list of the share. It fails if the parameter has no room for that list. */
   public allowed(list: AllowedList): string {
     return `${this.values}.allowed.${list}`;
   }
 
   /** Makes the plan fail if this value is empty. */
   public require(name: keyof typeof IF_EMPTY): void {
-    const conditions = [...this.required.add(name)].map((each) => ({
+    this.required.add(name);
+    this.updateConditions();
+  }
+
+  private updateConditions(): void {
+    const conditions = [...this.required].map((each) => ({
       condition: `\${jsondecode(nonsensitive(self.value)).${each} != ""}`,
       error_message: IF_EMPTY[each],
     }));
-    this.source.addOverride("lifecycle.postcondition", conditions);
+    this.source.addOverride("lifecycle.postcondition", [SUPPORTED_PLATFORM, ...conditions]);
   }
 }

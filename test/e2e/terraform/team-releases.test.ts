@@ -1,30 +1,9 @@
-import { execFile } from "child_process";
-import { delimiter } from "path";
 import { TerraformOutput } from "cdktf";
 import { IMesosCluster, MachineAccess, MesosCluster, RemovalPolicy } from "../../../lib";
-import { pythonProgram } from "../../../lib/bundler/program";
-import { PublishedTeam, teamParameterName } from "../../../lib/contracts/teams/published";
 import { inputOf, newCluster } from "../../cluster/clusters";
-import { FAKE_CLOCK } from "../../fakes/fake-clock";
-import { FakeProgram, installFake } from "../../fakes/fake-programs";
-import { FakeMarathon } from "../../fakes/marathon/fake-marathon";
-import { FakeMetronome } from "../../fakes/metronome/fake-metronome";
 import { newStack } from "../../support/cluster";
-import { describeWithAws, putParameter } from "../../support/embedded-aws";
-import { savedDirectory } from "../../support/inputs/user-files";
-import { documentOf, filledScript, withProgram } from "../../support/stacks/team-machine";
-import { Terraform } from "../../support/terraform/terraform";
-
-const PUBLISHED: PublishedTeam = {
-  format: 1,
-  marathon: "eni-down eni-up",
-  metronome: "eni-up",
-  domain: "prod.apps.internal",
-  scheme: "http",
-  portSuffix: "",
-  publicDomain: "",
-  logGroup: "",
-};
+import { describeWithAws } from "../../support/embedded-aws";
+import { currentDocument, PUBLISHED, TeamPlatform } from "./team-platform";
 
 const TEXT = "\"a\" 'b' \\ ${HOME} %{c} {{ssm:/d}}\né";
 
@@ -51,83 +30,37 @@ function ofTeam({ env = {}, container, ...rest }: { env?: object; container: { d
   };
 }
 
-/** The script of the team's document, with these frameworks and a fake clock. */
-function documentFor(endpoints: Record<"marathon" | "metronome", string>): string {
-  const { stack, cluster } = newCluster();
-  cluster.addTeam("Shop", { jobs: true });
-  const { script, share } = documentOf(stack, "Cluster/Shop");
-
-  const local = {
-    ...share,
-    marathon: { ...share.marathon, client: { endpoints: [endpoints.marathon] } },
-    metronome: { ...share.metronome, client: { endpoints: [endpoints.metronome] } },
-  };
-  const program = FAKE_CLOCK + pythonProgram("team.release").replace(/^SIGN_OF_SETUP = .*/m, 'SIGN_OF_SETUP = "/"');
-  return withProgram(script, program).replace(/^\{"share": .*/m, () => `{"share": ${JSON.stringify(local)},`);
-}
-
-/** An AWS CLI that runs the document on this computer. */
-function awsCliWith(document: string): FakeProgram {
-  const results: string[][] = [];
-  const folder = savedDirectory({});
-  const run = ({ request, step }: Record<string, string[]>) =>
-    new Promise<string[]>((resolve) => {
-      execFile("sh", ["-c", filledScript(document, folder, request[0], step[0])], (error, stdout, stderr) =>
-        resolve([error === null ? "Success" : "Failed", stdout, "mesos-constructs-standard-error", stderr]),
-      );
-    });
-
-  return async ({ args }) => {
-    const option = (name: string) => args[args.indexOf(name) + 1];
-    expect(option("--region")).toBe("eu-west-1");
-    switch (args[1]) {
-      case "get-parameter":
-        return JSON.stringify(PUBLISHED);
-      case "describe-network-interfaces":
-        return option("--network-interface-ids") === "eni-up" ? "i-up" : "None";
-      case "send-command":
-        expect(option("--document-name")).toBe("mesos-constructs.prod.shop");
-        return String(results.push(await run(JSON.parse(option("--parameters")))) - 1);
-      default: {
-        const result = results[Number(option("--command-id"))];
-        return { Status: result[0], StandardOutputContent: result[1] }[option("--query")] ?? result.join("\n");
-      }
-    }
-  };
-}
-
 describeWithAws("a team's stack, with its document and simulated frameworks", (aws) => {
-  const [marathon, metronome] = [new FakeMarathon("1.11.24"), new FakeMetronome("0.6.70")];
-  let terraform: Terraform;
-  let stopAwsCli: () => void;
-
-  const publish = (values: PublishedTeam) => putParameter(aws(), teamParameterName("prod", "shop"), JSON.stringify(values));
+  const platform = new TeamPlatform(aws);
+  const { marathon, metronome } = platform;
 
   function apply(declare?: (cluster: IMesosCluster) => unknown): Promise<string> {
     const stack = newStack("shop");
     const cluster = MesosCluster.fromClusterAttributes(stack, "Cluster", { clusterName: "prod", teamName: "shop" });
     declare?.(cluster);
-    terraform.write(stack);
-    return terraform.apply();
+    platform.terraform.write(stack);
+    return platform.terraform.apply();
   }
 
   beforeAll(async () => {
-    const folder = savedDirectory({});
-    const endpoints = { marathon: `http://127.0.0.1:${await marathon.listen()}`, metronome: await metronome.listen() };
-    stopAwsCli = await installFake(folder, "aws", awsCliWith(documentFor(endpoints)));
-    await publish(PUBLISHED);
-
-    terraform = new Terraform(folder, aws());
-    terraform.variables = { PATH: [folder, process.env.PATH].join(delimiter) };
+    await platform.start();
+    platform.useDocument(currentDocument());
   });
 
-  afterAll(async () => {
-    stopAwsCli();
-    await Promise.all([marathon.close(), metronome.close()]);
-    expect([...marathon.violations, ...metronome.violations]).toEqual([]);
+  afterAll(() => platform.stop());
+
+  test("refuses the plan if the platform publishes no version, and says nothing else", async () => {
+    await platform.publish({ ...PUBLISHED, version: undefined, additions: undefined, allowed: undefined });
+    const error = await apply(addWorkloads).catch(String);
+    expect(error).toMatch(/platform\s+has\s+version\s+0\.5\.0[^]*Ask\s+the\s+platform\s+to\s+upgrade/);
+    expect([error.match(/^Error: (?!terraform apply).*/gm), marathon.requests]).toEqual([
+      ["Error: Resource postcondition failed"],
+      [],
+    ]);
   });
 
   test("releases the same definitions as the platform's stack", async () => {
+    await platform.publish(PUBLISHED);
     const output = await apply(addWorkloads);
     expect(output).toContain("/shop/web is deployed and healthy");
     expect(output).toContain('"http://shop-web.prod.apps.internal"');
@@ -161,7 +94,7 @@ describeWithAws("a team's stack, with its document and simulated frameworks", (a
     await apply(addWorkloads);
     expect(await apply(addWorkloads)).toContain("0 added, 0 changed, 0 destroyed");
 
-    await publish({ ...PUBLISHED, additions: "changed", allowed: { taskRoles: ["web"] } });
+    await platform.publish({ ...PUBLISHED, additions: "changed", allowed: { taskRoles: ["web"] } });
     expect((await apply(addWorkloads)).match(/\S+ is up to date/g)).toHaveLength(4);
   });
 

@@ -1,7 +1,6 @@
 import { execFileSync } from "node:child_process";
 import { writeFileSync } from "node:fs";
 import { delimiter } from "node:path";
-import { gunzipSync } from "node:zlib";
 import { IamRole } from "@cdktf/provider-aws/lib/iam-role";
 import { Testing } from "cdktf";
 import { reviewOf, risksOf } from "../../../cli/commands/review/review";
@@ -173,7 +172,7 @@ describeWithAws("a platform with a team", (aws) => {
     expect([versions(), storedShare().parameterPrefixes]).toEqual(["2", ["/a/"]]);
   });
 
-  test("reviews a new program and the roles of pipelines as harmless", async () => {
+  test("reviews a new script and the roles of pipelines as harmless", async () => {
     const stack = platform({ parameterPaths: ["/a"], hasPipelines: true });
     Testing.synth(stack);
     terraform.writeJson(JSON.parse(JSON.stringify(Synthesized.of(stack).json).replace("Deploys, runs,", "Deploys, starts,")));
@@ -184,11 +183,11 @@ describeWithAws("a platform with a team", (aws) => {
     ]);
   });
 
-  test("compresses a share that would not fit, and then has an empty plan", async () => {
+  test("stores a share with 40 task roles, and then has an empty plan", async () => {
     write({ parameterPaths: ["/a"], taskRoles: ["api", ...Array.from({ length: 39 }, (_, index) => `worker-${index}`)] });
     await terraform.apply();
 
-    const share = JSON.parse(String(gunzipSync(Buffer.from(storedShare(), "base64"))));
+    const share = storedShare();
     expect(Object.keys(share.taskRoles)).toHaveLength(40);
     expect(share.taskRoles.api.AWS_CONTAINER_CREDENTIALS_RELATIVE_URI).toMatch(/^\/arn:/);
     expect(await terraform.plannedChanges()).toEqual([]);

@@ -29,8 +29,8 @@ class Serving(ProgramCase):
         for name in PROGRAMS:
             self.patch("programs.team.release." + name, getattr(self.programs, name))
 
-    def receive(self, request: Any, share: Any = SHARE) -> None:
-        self.patch("sys.stdin", io.BytesIO(json.dumps({"share": share, "request": packed(request)}).encode()))
+    def receive(self, request: Any, share: Any = SHARE, step: str = "run 0123456789abcdef 1800000000") -> None:
+        self.patch("sys.stdin", io.BytesIO(json.dumps({"share": share, "step": step, "request": packed(request)}).encode()))
 
     def serve(self, request: Any) -> list[str]:
         """The names of the programs that have run."""
@@ -89,10 +89,17 @@ class Serving(ProgramCase):
                     self.serve(request)
                 self.assertEqual((self.printed(), ending.exception.code), ([f"mesos-constructs: exit status {status}"], code))
 
-    def test_reads_a_compressed_share(self):
-        self.receive(application_request(), packed(SHARE))
-        release.serve_team()
-        self.assertEqual(self.programs.deploy.call_args.args[0].config["endpoints"], SHARE["marathon"]["client"]["endpoints"])
+    def test_only_a_probe_runs_without_a_time(self):
+        for step in ["none", "time", "reserve 0123456789abcdef"]:
+            with self.case(step), mock.patch("os.path.exists", lambda path: True):
+                self.receive({"action": "probe"}, step=step)
+                release.serve_team()
+
+                self.receive(application_request(), step=step)
+                with self.assertRaises(SystemExit) as ending:
+                    release.serve_team()
+                self.assertRegex(str(ending.exception.code), "has version 0.5.0 .* upgrade it")
+                self.assertEqual(self.programs.mock_calls, [])
 
     def test_a_probe_succeeds_only_on_a_machine_that_is_set_up(self):
         with mock.patch("os.path.exists", lambda path: path == "/var/lib/mesos-constructs/health.json"):

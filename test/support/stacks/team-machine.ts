@@ -1,11 +1,13 @@
+import { chmodSync } from "node:fs";
 import { gzipSync } from "node:zlib";
 import { TerraformStack } from "cdktf";
 import { MesosTeam, MesosTeamProps } from "../../../lib";
-import { selfExtracting } from "../../../lib/bundler/packed-text";
 import { pythonProgram } from "../../../lib/bundler/program";
 import { TeamShare } from "../../../lib/contracts/teams/share";
+import { TEAM_PROGRAM } from "../../../lib/teams/team-program";
 import { newCluster } from "../../cluster/clusters";
 import { Synthesized } from "../cluster";
+import { savedFile } from "../inputs/user-files";
 import { runEach } from "../programs/run-each";
 
 export const SECRETS = "arn:aws:secretsmanager:eu-west-1:123456789012:secret:";
@@ -26,24 +28,29 @@ export const SHOP = {
   secrets: { parameterPaths: ["/apps/shop"], secretArnPrefixes: [`${SECRETS}shop/`] },
 };
 
-/** A team's document, with the type of each referenced resource in place of its value. */
+/** The content of a document, with the type of each referenced resource in place of its value. */
+const parsed = (content: unknown) => JSON.parse(String(content).replace(/\$\{[^}]*?(aws_\w+)[^}]*\}/g, "$1"));
+
+export const scriptIn = (content: unknown): string => parsed(content).mainSteps[0].inputs.runCommand.join("\n");
+
+export const shareIn = (script: string): TeamShare => JSON.parse(script.split(/INPUT'?\n/)[1]).share;
+
 export function documentOf(stack: TerraformStack, team = "Shop") {
   const { content } = Synthesized.of(stack).resource("aws_ssm_document", `${team}/team-document`);
-  const document = JSON.parse(String(content).replace(/\$\{[^}]*?(aws_\w+)[^}]*\}/g, "$1"));
-  const lines: string[] = document.mainSteps[0].inputs.runCommand;
-  const script = lines.join("\n");
-  const share: TeamShare = JSON.parse(script.split(/INPUT'?\n/)[1]).share;
-  return { script, share, parameters: document.parameters };
+  const script = scriptIn(content);
+  return { script, share: shareIn(script), parameters: parsed(content).parameters };
 }
 
-/** The script of a document, with a different Python program. */
+/** The script of a document, with a temporary file of this Python program in place of the machine's. */
 export function withProgram(script: string, program: string): string {
-  return script.replace(/(?<=<<'PACKED'\n)[^]*?(?=\nPACKED\n)/, () => selfExtracting(program).join("\n"));
+  const file = savedFile("program", `#!/usr/bin/env python3\n${program}`);
+  chmodSync(file, 0o755);
+  return script.replaceAll(TEAM_PROGRAM, file);
 }
 
 /** The script that the SSM agent runs for a command, with a folder in place of `/run`. */
 export function filledScript(script: string, folder: string, request: string, step = "none"): string {
-  return script.replaceAll("/run/", `${folder}/`).replace("{{ request }}", request).replace("{{ step }}", step);
+  return script.replaceAll("/run/", `${folder}/`).replace("{{ request }}", request).replaceAll("{{ step }}", step);
 }
 
 /** The share of `SHOP`, with the role `api`. */

@@ -1,4 +1,5 @@
 /** @needs MESOS_DEBS DCOS_INSTALLER DOCKER_DEBS */
+import { TEAM_PROGRAM } from "../../../../lib/teams/team-program";
 import { eventually } from "../../../support/eventually";
 import { describeMachines } from "../../../support/machine";
 import { printFigure } from "../figures";
@@ -43,6 +44,11 @@ describeMachines("a team in its own project, with real Mesos, Marathon, and Dock
   test("boots five machines", async () => {
     await platform.boot();
     expect(Object.keys(await platform.zones())).toHaveLength(5);
+  });
+
+  test("has the team's program on a master, where only root can change it", async () => {
+    const permissions = await platform.onMachine(FIRST_MASTER, `stat -c '%U %G %a' ${TEAM_PROGRAM}`);
+    expect(permissions.trim()).toBe("root root 755");
   });
 
   test("releases, rolls back, and removes an application from ten lines", async () => {
