@@ -23,8 +23,8 @@ export class DeployedStack {
   public constructor(
     directory: string,
     public readonly resources: StackJson["resource"],
-    /** Terraform addresses of the library's steps that follow new instances. Older versions do not list them. */
-    public readonly repeatedSteps?: readonly string[],
+    /** Terraform addresses of the library's steps that follow new instances. */
+    public readonly repeatedSteps: readonly string[] = [],
   ) {
     this.name = basename(directory);
     this.terraform = new Terraform(directory);

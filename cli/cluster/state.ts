@@ -73,7 +73,7 @@ export function triggersOf({ triggers, triggers_replace: replacing }: Attributes
   return (triggers as Attributes | null | undefined) ?? valueOf(replacing) ?? {};
 }
 
-/** The description of the machine or the setting that a step has deployed. Steps of older versions have none. */
+/** The description of the machine or the setting that a step has deployed. Undefined if its triggers have none. */
 export function descriptionIn<Description>(step: Attributes): Description | undefined {
   const json = triggersOf(step)[DESCRIPTION_KEY];
   return typeof json === "string" ? JSON.parse(json) : undefined;

@@ -35,10 +35,8 @@ export function terraformProgram(): string {
 
 /** Terraform or OpenTofu in the folder of a synthesized stack, so that every backend works. */
 export class Terraform {
-  /** The library's version in the state that was read last. Version 0.1.0 recorded none. */
+  /** The library's version in the state that was read last, if that state records one. */
   public deployedWith?: string;
-  /** The format of that state. */
-  public deployedFormat?: number;
 
   public constructor(public readonly directory: string) {}
 
@@ -60,7 +58,6 @@ export class Terraform {
       );
     }
     this.deployedWith = record?.version;
-    this.deployedFormat = record?.format;
     return stateOf(json);
   }
 

@@ -254,7 +254,7 @@ function agentProblems(health: ClusterHealth, machine: ClusterMachine, allowsDra
     const isDraining = health.isDraining(machine);
     const what = `the agent is ${isDraining ? "draining" : state === "drained" ? state : "deactivated"}`;
     const next = forDrained(health, isHeld);
-    // Only the command's record shows that a drain is intended. Older versions of the library did not mark theirs.
+    // Only the command's record shows that a drain is intended.
     return [
       drain === undefined || !isHeld ? failed(machine, what, next) : warning(machine, describeDrain(drain, isDraining), next),
     ];

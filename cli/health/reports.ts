@@ -70,18 +70,13 @@ export interface PendingRestarts {
   readonly services: readonly string[];
   /** By the name of the run's marks. */
   readonly runs: Readonly<Record<string, RunProgress | undefined>>;
-  /** Whether an earlier run can have drained its agent without reactivating it. */
-  readonly isDrained: boolean;
   /** Whether its last rolling update has finished. */
   readonly isUpdated: boolean;
 }
 
 export interface RunProgress {
   readonly request: string;
-  /** `done` is about this machine, and `finished` about the whole run. */
-  readonly stage: "begun" | "done" | "finished";
-  /** In seconds. */
-  readonly age: number;
+  readonly stage: "begun" | "done";
 }
 
 export interface OperatorDrain {

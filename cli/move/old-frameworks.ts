@@ -41,7 +41,7 @@ export class OldFrameworks {
     if (hosts.length === 0) {
       return;
     }
-    // Version 0.2.0 can have begun the move without these IDs.
+    // The program can have gained the successor of a framework since the move began.
     await record.save({ frameworks: await this.identify(record.progress.frameworks) });
     const seconds = bootSeconds(this.masters[0]);
     const read = () => readWorkload(this.masters, []);

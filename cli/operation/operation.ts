@@ -19,7 +19,7 @@ import { ZooKeeperRecord } from "./zookeeper-record";
  * How long after its last step an operation still trusts its marks on machines. After that, a repeated command does all of its
  * work again. The operation's obligations never expire.
  */
-export const RESUME_SECONDS = 24 * 3600;
+const RESUME_SECONDS = 24 * 3600;
 
 /** What the user has asked for. */
 export interface Request {

@@ -1,12 +1,6 @@
-import { createHash } from "node:crypto";
 import { shellQuote } from "../../lib/machine/files/formats";
 
 const UNFINISHED = "/var/lib/mesos-constructs/unfinished";
-
-/** The name that version 0.2.0 wrote into its marks. It was the same for every run of a command line. */
-export function oldMarkName(...words: readonly unknown[]): string {
-  return createHash("sha256").update(JSON.stringify(words)).digest("hex").slice(0, 16);
-}
 
 /**
  * Two files that show whether an operation has rebooted a machine, or restarted its service. `programs/cli/status/restarts.py`

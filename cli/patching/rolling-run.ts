@@ -6,7 +6,7 @@ import { CONNECTIONS, machineFailure } from "../cluster/update-script";
 import { Failure } from "../failure";
 import { ClusterHealth } from "../health/cluster-health";
 import { RunProgress } from "../health/reports";
-import { Operation, RESUME_SECONDS } from "../operation/operation";
+import { Operation } from "../operation/operation";
 import { Guard } from "../rolling/guard";
 import { Batch, batchesOf, byNodes } from "../rolling/order";
 import { checkSteps } from "../rolling/plan";
@@ -24,19 +24,12 @@ import { planLines } from "./plan-text";
  * operation has finished.
  */
 export class RollingRun {
-  /** Whether a run of version 0.2.0 has finished all machines, and was interrupted while it removed its marks. */
-  private readonly hasOldRunFinished: boolean;
-
-  /** @param oldMarkName what a run of version 0.2.0 with the same command line has written into its marks */
   public constructor(
     private readonly operation: Operation,
     private readonly health: ClusterHealth,
     private readonly work: PendingWork,
     private readonly action: MachineAction,
-    private readonly oldMarkName: string,
-  ) {
-    this.hasOldRunFinished = [...work.keys()].some((machine) => this.ownMarkOn(machine)?.stage === "finished");
-  }
+  ) {}
 
   /** Whether a run of any operation has marked the machine, but the reboot or restart has not happened. */
   public isBegun(machine: ClusterMachine): boolean {
@@ -46,7 +39,8 @@ export class RollingRun {
   /** Whether an earlier run of this operation has rebooted or restarted the machine, so that this run only has to check it. */
   public isDone(machine: ClusterMachine): boolean {
     const canBeChecked = this.action.verify !== undefined || isUp(this.health, machine);
-    return this.hasOldRunFinished || (this.ownMarkOn(machine)?.stage === "done" && canBeChecked);
+    const mark = this.markOn(machine);
+    return mark?.request === this.operation.id && mark.stage === "done" && canBeChecked;
   }
 
   /**
@@ -61,8 +55,7 @@ export class RollingRun {
     const { findLeaders, impactOn, state } = this.action;
     const machines = [...reasons.keys()];
     const resumed = [...work.keys()].filter((machine) => !reasons.has(machine) && this.isDone(machine));
-    const drainedByOldVersion = [...work].filter(([, { isDrained }]) => isDrained).map(([machine]) => machine);
-    if (machines.length + resumed.length + drainedByOldVersion.length === 0 && !operation.isResumed) {
+    if (machines.length + resumed.length === 0 && !operation.isResumed) {
       return [];
     }
     const operationNotes = operation.admit({ isRepair: isRepair(operation, health, machines) });
@@ -75,7 +68,7 @@ export class RollingRun {
     const inStep = health.machines.filter((machine) => operation.isResumed && operation.obligations.isInStep(machine));
     checkSteps(health, batches, impactOn, [...resumed, ...inStep]);
     const isDrained = (machine: ClusterMachine) =>
-      drainedByOldVersion.includes(machine) || operation.obligations.drained.has(machine.fqdn);
+      operation.obligations.drained.has(machine.fqdn);
     const plan = [
       ...operationNotes,
       ...(resumed.length > 0 ? [`An earlier run has ${state} ${namesOf(resumed)}. This run checks and finishes that.`] : []),
@@ -83,21 +76,19 @@ export class RollingRun {
       ...notes,
     ];
     await confirm(plan.join("\n"), yes);
-    await operation.run(() => this.carryOut(machines, resumed, drainedByOldVersion));
+    await operation.run(() => this.carryOut(machines, resumed));
     return resumed;
   }
 
   /**
    * @param machines the machines to reboot or restart
    * @param resumed the machines that an earlier run has rebooted or restarted
-   * @param drainedByOldVersion the machines whose agents version 0.2.0 has drained
    */
-  private async carryOut(machines: Batch, resumed: Batch, drainedByOldVersion: Batch): Promise<void> {
+  private async carryOut(machines: Batch, resumed: Batch): Promise<void> {
     const { state, impactOn, handsOver, findLeaders, prepare, run, findUnchanged } = this.action;
     const { summary } = this.operation;
     const guard = await Guard.start(this.health, this.operation);
     summary.note(machines, `not ${state}`);
-    guard.inheritDrains(drainedByOldVersion, { areMarked: true });
     await this.verify(resumed);
     for (const batch of byNodes(resumed)) {
       await guard.resumeStep(batch, { state });
@@ -113,9 +104,6 @@ export class RollingRun {
       });
     }
     await guard.finish();
-    // Marks of version 0.2.0 have no operation's ID, so the next run of the same command line would skip these machines.
-    const withOldMarks = resumed.filter((machine) => this.markOn(machine)?.request === this.oldMarkName);
-    await mapConcurrently(withOldMarks, (machine) => this.removeMark(machine), CONNECTIONS);
   }
 
   /**
@@ -149,15 +137,5 @@ export class RollingRun {
 
   private markOn(machine: ClusterMachine): RunProgress | undefined {
     return this.work.get(machine)?.runs[this.action.marksOf(machine).name];
-  }
-
-  /**
-   * The machine's mark if it belongs to this operation. A mark of version 0.2.0 names no operation, so it counts while it is
-   * recent.
-   */
-  private ownMarkOn(machine: ClusterMachine): RunProgress | undefined {
-    const mark = this.markOn(machine);
-    const isRecentOldMark = mark?.request === this.oldMarkName && mark.age < RESUME_SECONDS;
-    return isRecentOldMark || mark?.request === this.operation.id ? mark : undefined;
   }
 }

@@ -7,21 +7,16 @@ import {
 } from "../../lib/contracts/programs/masters-programs";
 import { ClusterMachine } from "../cluster/cluster-machine";
 import { namesOf } from "../cluster/names";
-import { runProgram, runScript } from "../cluster/remote";
-import { CONNECTIONS, machineFailure } from "../cluster/update-script";
+import { runProgram } from "../cluster/remote";
 import { Failure, TRY_AGAIN } from "../failure";
 import { commandFor } from "../health/advice";
 import { agentsOf, ClusterHealth } from "../health/cluster-health";
 import { mastersInput } from "../health/reports";
 import { Operation } from "../operation/operation";
-import { mapConcurrently } from "../subprocess/subprocess";
 import { withReminders } from "../terminal/progress";
 import { guardedCall } from "./guarded-call";
 import { Impact } from "./impact";
 import { Batch, byNodes } from "./order";
-
-/** Version 0.2.0 created this file on a machine when one of its commands had drained the agent. */
-const DRAINED_MARK = "/var/lib/mesos-constructs/drained";
 
 /**
  * How long a reactivation waits for the lock. A waiting deployment has a claim only for a moment, and an election takes a few
@@ -37,8 +32,6 @@ const SECONDS_TO_CONFIRM = 120;
  * - a deployment, in all other cases
  */
 export class Drains {
-  /** The machines with the mark of version 0.2.0. */
-  private readonly marked = new Set<ClusterMachine>();
   private readonly drainedByRun = new Set<ClusterMachine>();
 
   public constructor(private readonly operation: Operation) {}
@@ -55,19 +48,6 @@ export class Drains {
 
   public isDrainedByDeployment(health: ClusterHealth, machine: ClusterMachine): boolean {
     return health.agentState(machine) === "drained" && !health.isHeld(machine) && !this.owns(machine);
-  }
-
-  /** See `Guard.inheritDrains()`. */
-  public inherit(health: ClusterHealth, machines: Batch, areMarked: boolean): void {
-    for (const machine of machines) {
-      const mayBeDrained = ["drained", "unknown"].includes(health.agentState(machine) ?? "") && !health.isHeld(machine);
-      if (areMarked) {
-        this.marked.add(machine);
-      }
-      if (areMarked || mayBeDrained) {
-        this.operation.obligations.drained.add(machine.fqdn);
-      }
-    }
   }
 
   /**
@@ -106,9 +86,8 @@ export class Drains {
    * deployment has drained it.
    */
   public disown(agents: Batch): void {
-    const { earlier, obligations } = this.operation;
-    const isInherited = (agent: ClusterMachine) => this.marked.has(agent) || earlier?.drained.includes(agent.fqdn) === true;
-    agents.filter((agent) => !isInherited(agent)).forEach(({ fqdn }) => obligations.drained.delete(fqdn));
+    const inherited = this.operation.earlier?.drained ?? [];
+    this.forget(agents.filter(({ fqdn }) => !inherited.includes(fqdn)));
   }
 
   /**
@@ -144,7 +123,7 @@ export class Drains {
           changeAgents("undrain", health, agents, batch, { accepted: this.operation.acceptedApplications }),
         );
       }
-      await this.forget(batch.filter((machine) => agents.includes(machine) || health.agentState(machine) === undefined));
+      this.forget(batch.filter((machine) => agents.includes(machine) || health.agentState(machine) === undefined));
     }
   }
 
@@ -154,7 +133,7 @@ export class Drains {
       await this.withLock(() =>
         changeAgents("undrain", health, batch, batch, { held: true, accepted: this.operation.acceptedApplications }),
       );
-      await this.forget(batch);
+      this.forget(batch);
     }
   }
 
@@ -164,22 +143,8 @@ export class Drains {
     return guardedCall(this.operation, conditions, call);
   }
 
-  /** Removes agents from the obligations, and removes the marks of version 0.2.0 from their machines. */
-  private async forget(agents: Batch): Promise<void> {
-    const removeMark = async (machine: ClusterMachine) => {
-      await runScript(machine, `rm -f ${DRAINED_MARK}`, { seconds: 60, awaits: "the removal of the drain's record from" }).catch(
-        (error: Error) => {
-          throw machineFailure(machine, error);
-        },
-      );
-      this.marked.delete(machine);
-    };
+  private forget(agents: Batch): void {
     agents.forEach(({ fqdn }) => this.operation.obligations.drained.delete(fqdn));
-    await mapConcurrently(
-      agents.filter((agent) => this.marked.has(agent)),
-      removeMark,
-      CONNECTIONS,
-    );
   }
 }
 

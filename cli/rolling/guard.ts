@@ -5,7 +5,7 @@ import { Failure } from "../failure";
 import { agentsOf, ClusterHealth } from "../health/cluster-health";
 import { failed, Problem } from "../health/problems";
 import { NoAnswer } from "../health/reading";
-import { InstanceCounts, instanceCounts } from "../operation/applications";
+import { instanceCounts } from "../operation/applications";
 import {
   Baseline,
   baselineOf,
@@ -60,24 +60,6 @@ export class Guard {
 
   public get summary(): FailureSummary {
     return this.operation.summary;
-  }
-
-  /**
-   * Makes the operation reactivate the agents that a command without a record may have drained, such as a command of version
-   * 0.2.0.
-   *
-   * @param areMarked whether that command has left a mark on their machines
-   */
-  public inheritDrains(machines: Batch, { areMarked }: { areMarked: boolean }): void {
-    this.drains.inherit(this.health, machines, areMarked);
-  }
-
-  /** Adds instance counts to the baseline. They come from a run of version 0.2.0, which had no record. */
-  public requireInstances(instances: InstanceCounts): void {
-    const { obligations } = this.operation;
-    const baseline = obligations.baseline ?? baselineOf(this.health);
-    obligations.baseline = { ...baseline, instances: { ...baseline.instances, ...instances } };
-    this.setBaseline();
   }
 
   /**

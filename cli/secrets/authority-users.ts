@@ -10,7 +10,10 @@ export interface AuthorityUser extends AuthorityEntry {
   readonly record: string;
 }
 
-/** Reads the records of all projects in an account and region. A destroy deletes its record, and those of older versions name no CA. */
+/**
+ * Reads the records of all projects in an account and region. A destroy deletes its record, and a record can lack the entries of
+ * its CAs.
+ */
 export async function deployedAuthorities(aws: AwsCli): Promise<AuthorityUser[]> {
   const call = ["ssm", "get-parameters-by-path", "--path", RECORDS_FOLDER, "--recursive"];
   const { Parameters: pages } = await aws.json<{ Parameters: Array<{ Name: string; Value: string }> }>(call);

@@ -15,13 +15,17 @@ export function manifestsOf(stack: Stack): NodesManifest[] {
   return manifests.map(withoutEscapes);
 }
 
-export function otherVersion(stack: string): Failure {
+function otherVersion(stack: string): Failure {
   return new Failure(`a different version of mesos-constructs synthesized ${stack}`, `run ${cdkCommand("synth")} again`);
 }
 
-/** Terraform addresses of the library's steps that follow new instances. Undefined if an older version synthesized the stack. */
-export function repeatedStepsOf(stack: Stack): readonly string[] | undefined {
-  return localsOf<StepsLocal>(stack).find((local) => local.mesosConstructsSteps !== undefined)?.mesosConstructsSteps;
+/** Terraform addresses of the library's steps that follow new instances. Each stack with machines lists them. */
+export function repeatedStepsOf(stack: Stack): readonly string[] {
+  const steps = localsOf<StepsLocal>(stack).find((local) => local.mesosConstructsSteps !== undefined)?.mesosConstructsSteps;
+  if (steps === undefined) {
+    throw otherVersion(stack.name);
+  }
+  return steps;
 }
 
 function isOutdated({ version, operations, scaling }: NodesManifest): boolean {

@@ -67,14 +67,14 @@ test.each(["status", "drift", "drain --yes agents-0001", "reboot --yes node-1", 
   },
 );
 
-test("a deployment records a format that the commands of 0.2.0 refuse, because they would ignore the lock", () => {
-  const newestOfThatVersion = 1;
+test("a deployment records a format that commands without the lock refuse", () => {
+  const newestWithoutLock = 1;
   cluster.deploy(deployed());
   const { mesos_constructs: recorded } = appliedRecord() as { mesos_constructs: { value: VersionRecord } };
-  expect(recorded.value.format).toBeGreaterThan(newestOfThatVersion);
+  expect(recorded.value.format).toBeGreaterThan(newestWithoutLock);
 });
 
-test("commands accept a cluster that 0.2.0 has deployed", async () => {
+test("commands accept a state in an older format", async () => {
   cluster.deploy(deployed());
   record("mesos", { version: "0.2.0", format: 1 });
   expect((await cluster.status()).stacks).toEqual([{ name: "mesos", deployedWith: "0.2.0" }]);

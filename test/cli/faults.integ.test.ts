@@ -246,7 +246,7 @@ describe("in a cluster with drift", () => {
           return encodeReport({ changes: script.includes('"kind":"weight"') ? changes : {}, errors: {}, unmanaged: [] });
         };
         return () => {
-          const left = [...world.drift].filter(([, { differences = [], isDrained }]) => differences.length > 0 || isDrained);
+          const left = [...world.drift].filter(([, { differences = [] }]) => differences.length > 0);
           expect({ left, changes, undrained }).toEqual({ left: [], changes: {}, undrained: [] });
         };
       },

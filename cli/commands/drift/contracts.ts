@@ -28,7 +28,6 @@ export interface MachineComparison {
   readonly edited?: readonly string[];
   /** Files that somebody has put where a daemon reads them. */
   readonly added: readonly string[];
-  readonly isDrained: boolean;
 }
 
 /** What the comparison of a service gets besides the fields of its client. */

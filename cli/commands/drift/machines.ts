@@ -22,8 +22,6 @@ export interface MachineRepair {
   readonly restarts: readonly string[];
   /** Why the restarts can kill all tasks of its agent, if they can. */
   readonly endsTasks?: string;
-  /** Whether an earlier run has drained its agent. */
-  readonly isDrained: boolean;
 }
 
 export type MachineFindings = Findings & { readonly repairs: readonly MachineRepair[] };
@@ -89,17 +87,13 @@ async function ask(machine: ClusterMachine, deployed: DeployedMachine, shown: re
     hasLongOutput: true,
     awaits: "the comparison of files and packages on",
   });
-  return isSkipped(output) ? { differences: [], added: [], isDrained: false } : parseReport(output);
+  return isSkipped(output) ? { differences: [], added: [] } : parseReport(output);
 }
 
 async function compareMachine({ cluster }: ClusterHealth, machine: ClusterMachine, deployed: DeployedMachine): Promise<Compared> {
   const first = await ask(machine, deployed, []);
   const { edited = [] } = first;
-  const {
-    differences: found,
-    added,
-    isDrained,
-  } = edited.length === 0 || deployed.isSensitive ? first : await ask(machine, deployed, edited);
+  const { differences: found, added } = edited.length === 0 || deployed.isSensitive ? first : await ask(machine, deployed, edited);
   const replace = `run ${cluster.command(`replace ${machine.hostname}`, machine.nodes.stack)}`;
   const renew = machine.nodes.kind === "hosts" ? "copy it from a different machine" : replace;
   const lacksContent = ({ kind, name }: Difference) =>
@@ -119,11 +113,10 @@ async function compareMachine({ cluster }: ClusterHealth, machine: ClusterMachin
   const differences: Difference[] = [
     ...found.map((each) => ({ ...each, manualFix: needsReplacement || lacksContent(each) ? renew : undefined })),
     ...added.map((name) => ({ kind: "file", name, changes: ["added"], manualFix: "delete it, and restart its service" })),
-    ...(isDrained ? [{ kind: "agent", name: "of Mesos", changes: ["drained by an interrupted command -> active"] }] : []),
   ].map((each) => ({ ...each, machine }));
   const own = differences.filter(({ manualFix }) => manualFix === undefined);
   return {
     differences,
-    repair: own.length === 0 ? undefined : { machine, deployed, differences: own, restarts, endsTasks, isDrained },
+    repair: own.length === 0 ? undefined : { machine, deployed, differences: own, restarts, endsTasks },
   };
 }

@@ -27,7 +27,7 @@ export function machinePlan(health: ClusterHealth, repairs: readonly MachineRepa
   const byMachine = new Map(repairs.map((repair) => [repair.machine, repair]));
   return batchesOf(health, [...byMachine.keys()]).map((batch) => {
     const own = batch.map((machine) => byMachine.get(machine) as MachineRepair);
-    const drained = own.flatMap((repair) => (needsDrain(health, repair.machine, repair, repair.isDrained) ? repair.machine : []));
+    const drained = own.flatMap((repair) => (needsDrain(health, repair.machine, repair, false) ? repair.machine : []));
     const exposed = own
       .flatMap((repair) => (canEndTasks(health, repair.machine, repair) ? repair.machine : []))
       .filter(
@@ -57,10 +57,6 @@ export function interruptionPlan(health: ClusterHealth, repairs: readonly Machin
 export async function repairMachines(guard: Guard, repairs: readonly MachineRepair[]): Promise<void> {
   const byMachine = new Map(repairs.map((repair) => [repair.machine, repair]));
   const repairOf = (machine: ClusterMachine) => byMachine.get(machine) as MachineRepair;
-  guard.inheritDrains(
-    repairs.flatMap(({ machine, isDrained }) => (isDrained ? machine : [])),
-    { areMarked: true },
-  );
   for await (const { batch, position } of guard.batches([...byMachine.keys()])) {
     await guard.step(batch, {
       state: "repaired",

@@ -8,7 +8,6 @@ import { ClusterHealth } from "../../health/cluster-health";
 import { giveUp } from "../../operation/give-up";
 import { Operation } from "../../operation/operation";
 import { stackWords, withOperationOptions } from "../../operation/options";
-import { oldMarkName } from "../../patching/marks";
 import { findPendingWork, reachableMachines, checkNoneSkipped, withoutAcceptedLosses } from "../../patching/pending-work";
 import { RollingRun } from "../../patching/rolling-run";
 import { chosenMachines, findCluster, MACHINE_NAMES, MachineOptions, reachCluster, STACK_OPTION } from "../../rolling/selection";
@@ -74,7 +73,6 @@ async function rebootMachines(
     health,
     found,
     rebootAction(upgrade, operation.markId),
-    oldMarkName(names, all, options.stack),
   );
 
   const reasonFor = (machine: ClusterMachine): string | undefined => {

@@ -87,7 +87,7 @@ function comparable(records: readonly MembersRecord[]): string[] {
 
 /**
  * The deployed order of ZooKeeper's members, from the descriptions in the state. The records lack it, and a different order would
- * restart all clients. Undefined for older versions, which have no descriptions.
+ * restart all clients. Undefined if no description lists all members.
  */
 function zooKeeperOrder(records: readonly MembersRecord[], state: State): string[] | undefined {
   const members = records.find(({ quorum }) => quorum === undefined)?.members.map((member) => member.split(" ")) ?? [];

@@ -19,7 +19,6 @@ import { finishUpdateSteps } from "../../rolling/update-steps";
 import { confirm, YES_OPTION } from "../../terminal/confirm";
 import { print } from "../../terminal/output";
 import { FixedMachines } from "./fixed-machines";
-import { takeOverOldRun } from "./old-runs";
 import { planText } from "./plan-text";
 import { checkCanReplace, isFromUnfinishedBatch, renewPool, replacePoolMachines } from "./pools";
 import { Replacements } from "./replacements";
@@ -117,7 +116,6 @@ async function replaceAll(selection: Selection, operation: Operation): Promise<v
   renewals.forEach((_, { name }) => summary.note(name, "not replaced"));
 
   const guard = await Guard.start(selection.health, operation);
-  await takeOverOldRun(guard, selection);
   await new FixedMachines(selection, guard).replace();
   await replacePoolMachines(guard, selection);
   await guard.finish();
@@ -154,7 +152,6 @@ async function replaceAll(selection: Selection, operation: Operation): Promise<v
   );
   replacements.end([...replaced, ...completed]);
   new Set([...poolMachines.map(({ pool }) => pool), ...refilling]).forEach(({ nodes }) => replacements.endAll(nodes));
-  replacements.removeOldFiles();
 
   if (postponedPools.length > 0) {
     operation.end();

@@ -1,9 +1,8 @@
-import { existsSync, readFileSync, rmSync } from "node:fs";
+import { existsSync } from "node:fs";
 import { join } from "node:path";
-import { Cluster, DeployedStack, Nodes } from "../../cluster/cluster";
+import { Cluster, Nodes } from "../../cluster/cluster";
 import { ClusterMachine } from "../../cluster/cluster-machine";
 import { Failure } from "../../failure";
-import { InstanceCounts } from "../../operation/applications";
 import { Operation } from "../../operation/operation";
 import { fieldsOf, textsOf } from "../../operation/untrusted";
 
@@ -22,14 +21,6 @@ export interface Entry {
   readonly members?: readonly string[];
 }
 
-/**
- * Version 0.2.0 kept its entries in a file beside each synthesized stack. They had two more fields, which are now obligations.
- */
-export interface OldEntry extends Entry {
-  readonly stopped?: readonly string[];
-  readonly instances?: InstanceCounts;
-}
-
 /** The start of each key in the operation's `progress`. The host name with the domain follows it. */
 const PREFIX = "replace ";
 
@@ -38,20 +29,10 @@ const PREFIX = "replace ";
  * which Terraform's state cannot. Without its entry, a named machine is replaced again, with all checks.
  */
 export class Replacements {
-  /** By host name with the domain. */
-  public readonly oldEntries: ReadonlyMap<string, OldEntry>;
-
   private readonly progress: Map<string, unknown>;
 
-  public constructor(
-    private readonly cluster: Cluster,
-    private readonly operation: Operation,
-  ) {
+  public constructor(operation: Operation) {
     this.progress = operation.obligations.progress;
-    this.oldEntries = new Map(cluster.stacks.flatMap((stack) => Object.entries(readOldFile(oldFileOf(stack)))));
-    for (const [name, entry] of this.oldEntries) {
-      this.progress.set(PREFIX + name, this.progress.get(PREFIX + name) ?? checkedEntry(entry));
-    }
   }
 
   public entryOf({ fqdn }: ClusterMachine): Entry | undefined {
@@ -69,17 +50,6 @@ export class Replacements {
       .filter(([key]) => key.startsWith(PREFIX))
       .map(([key, stored]): [string, Entry] => [key.slice(PREFIX.length), checkedEntry(stored)])
       .filter(([, { nodes }]) => nodes === path);
-  }
-
-  /** Removes the files of version 0.2.0 as soon as the record has their entries. */
-  public async takeOverOldFiles(): Promise<void> {
-    if (this.oldEntries.size > 0 && (await this.operation.lockObstacle()) === undefined) {
-      this.removeOldFiles();
-    }
-  }
-
-  public removeOldFiles(): void {
-    this.cluster.stacks.forEach((stack) => rmSync(oldFileOf(stack), { force: true }));
   }
 
   public begin(machines: readonly ClusterMachine[]): void {
@@ -128,14 +98,13 @@ function checkedEntry(stored: unknown): Entry {
   };
 }
 
-function oldFileOf({ terraform }: DeployedStack): string {
-  return join(terraform.directory, "unfinished-replacements.json");
-}
-
-function readOldFile(file: string): Record<string, OldEntry> {
-  try {
-    return existsSync(file) ? JSON.parse(readFileSync(file, "utf8")) : {};
-  } catch (error) {
-    throw new Failure(`cannot read ${file}: ${(error as Error).message}`, "delete it, and run the command again");
+/** The record lacks the replacements in such a file, so a repeated command would replace their machines and volumes again. */
+export function checkNoProgressFile(cluster: Cluster): void {
+  const file = cluster.stacks.map(({ terraform }) => join(terraform.directory, "unfinished-replacements.json")).find(existsSync);
+  if (file !== undefined) {
+    throw new Failure(
+      `a different version of mesos-constructs has left an unfinished replace in ${file}`,
+      `finish it with that version, or delete the file and repair what ${cluster.command("status")} reports`,
+    );
   }
 }

@@ -11,10 +11,9 @@ import { isStray, machineProblems } from "../../health/problems";
 import { required } from "../../health/reading";
 import { Operation } from "../../operation/operation";
 import { isUp } from "../../rolling/waiting";
-import { otherVersion } from "../../stacks/manifests";
 import { withReminders } from "../../terminal/progress";
 import { isPoolMachineName, poolMachinesNamed, rejectPoolNames, Renewal } from "./pools";
-import { Replacements } from "./replacements";
+import { checkNoProgressFile, Replacements } from "./replacements";
 
 /**
  * The work of one run. It comes from Terraform's state, the operation's record, and the running cluster. So a run continues where
@@ -52,7 +51,8 @@ export async function select(
   volumes: readonly string[],
 ): Promise<Selection> {
   checkRestores(cluster);
-  const replacements = new Replacements(cluster, operation);
+  checkNoProgressFile(cluster);
+  const replacements = new Replacements(operation);
   // A repeated command can name an instance that its first run has terminated.
   const names = typedNames.map((name) => cluster.machines.find((each) => replacements.hadInstance(each, name))?.fqdn ?? name);
   await rejectPoolNames(cluster, names);
@@ -120,10 +120,8 @@ export async function select(
     (machine) =>
       !reasons.has(machine) && (alreadyReplaced.has(machine) || (names.length === 0 && awaitingUpdate.includes(machine))),
   );
-  const isDisturbed = (machine: ClusterMachine) =>
-    operation.obligations.isInStep(machine) || replacements.oldEntries.has(machine.fqdn);
   const abandoned = begun
-    .filter(isDisturbed)
+    .filter((machine) => operation.obligations.isInStep(machine))
     .filter(
       (machine) =>
         !reasons.has(machine) && replacements.entryOf(machine)?.instanceId === machine.instanceId && !health.isOff(machine),
@@ -308,9 +306,6 @@ async function planStacks(cluster: Cluster, stacks: readonly DeployedStack[]) {
   const undeployed = new Set<string>();
   const unfit = new Set<ClusterMachine>();
   for (const stack of stacks) {
-    if (stack.repeatedSteps === undefined) {
-      throw otherVersion(stack.name);
-    }
     const plan = await withReminders(`comparing ${stack.name} with its state`, () =>
       stack.terraform.withPlan(["-refresh=false"], async (saved) => saved, { allowsUnfit: true }),
     );

@@ -13,7 +13,7 @@ import { giveUp } from "../../operation/give-up";
 import { Operation } from "../../operation/operation";
 import { stackWords, withOperationOptions } from "../../operation/options";
 import { MachineAction } from "../../patching/machine-action";
-import { oldMarkName, RunMarks } from "../../patching/marks";
+import { RunMarks } from "../../patching/marks";
 import { findPendingWork, reachableMachines, checkNoneSkipped, withoutAcceptedLosses } from "../../patching/pending-work";
 import { RollingRun } from "../../patching/rolling-run";
 import { canEndTasks, Impact } from "../../rolling/impact";
@@ -59,7 +59,7 @@ async function restartService(service: string, names: readonly string[], options
   const action = restartAction(service, machines, operation.markId);
   checkPools(health, machines, action);
   const { found, silent } = await findPendingWork(health, machines, names.length > 0);
-  const run = new RollingRun(operation, health, found, action, oldMarkName(names, options.stack));
+  const run = new RollingRun(operation, health, found, action);
   const usesOldLibraries = (machine: ClusterMachine) =>
     found.get(machine)?.services.includes(unitOf(machine, service) ?? "") === true;
   const reasonOf = (machine: ClusterMachine) => (usesOldLibraries(machine) ? "replaced libraries" : "requested");

@@ -31,8 +31,6 @@ export interface SecretsReport {
   readonly services: readonly string[];
   /** Whether an earlier run has begun to restart all services together, which is a confirmed outage. */
   readonly isInterrupted: boolean;
-  /** Whether an earlier run can have drained its agent without reactivating it. */
-  readonly isDrained: boolean;
   /** IDs of executors that started before the last change of their CA, or of their certificate. */
   readonly withOldAuthority: readonly string[];
   readonly withOldCertificate: readonly string[];

@@ -69,10 +69,8 @@ export async function restartPlan(health: ClusterHealth, reports: Reports, chang
   });
 
   const { all: passwords } = changedPasswords(reports);
-  const drained = machines.filter((machine) => reports.get(machine)?.isDrained);
   return [
     ...(rows.length > 0 ? columns([["Step", "Machines", "Restarts", ""], ...rows]) : []),
-    ...(drained.length > 0 ? [`Reactivates ${namesOf(drained)}, which an earlier run has drained.`] : []),
     ...taskLosses(health, planned),
     ...(passwords.length > 0 ? [`Changed: ${passwords.join(", ")}. Clients outside these machines need the new values.`] : []),
     ...(interruption === undefined

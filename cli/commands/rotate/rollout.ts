@@ -11,10 +11,10 @@ import { changedPasswords } from "./passwords";
 
 const UPDATED = "with the stored secrets";
 
-/** The machines with a changed file, a pending restart, or an agent that an earlier run has drained. */
+/** The machines with a changed file or a pending restart. */
 export function staleMachines(reports: Reports): ClusterMachine[] {
   return [...reports]
-    .filter(([, { files, services, isDrained }]) => isDrained || services.length > 0 || files.some(({ changed }) => changed))
+    .filter(([, { files, services }]) => services.length > 0 || files.some(({ changed }) => changed))
     .map(([machine]) => machine);
 }
 
@@ -45,10 +45,6 @@ export async function rollOut(confirmed: ClusterHealth, reports: Reports, operat
     return [];
   }
   const guard = await Guard.start(confirmed, operation);
-  guard.inheritDrains(
-    stale.filter((machine) => reports.get(machine)?.isDrained),
-    { areMarked: true },
-  );
   const interruption = stale.length === 0 ? undefined : reasonToRestartTogether(guard.health, reports);
   if (interruption !== undefined && reasonToRestartTogether(confirmed, reports) === undefined) {
     throw new Failure(`the services must restart together, because ${interruption}`, "run the command again to confirm that");

@@ -62,7 +62,7 @@ export interface Status {
     /** At most 200 IDs. */
     readonly failing?: readonly string[];
   }>;
-  /** The version of the library that deployed each stack. Version 0.1.0 recorded none. */
+  /** The version of the library that deployed each stack, if its state records one. */
   readonly stacks: ReadonlyArray<{ readonly name: string; readonly deployedWith?: string }>;
   /** The command or the steps of a deployment that hold the lock, and an operation that has stopped. */
   readonly operations?: readonly OperationStatus[];

@@ -167,7 +167,6 @@ def main():
             "differences": differences,
             "edited": [each["name"] for each in differences if EDITED in each["changes"]],
             "added": list(added_files(config)),
-            "isDrained": os.path.exists(os.path.join(state, "drained")),
         }
     )
 

@@ -145,7 +145,6 @@ def main():
             "files": described,
             "services": sorted(services | set(service for service, _ in inputs if service in marks)),
             "isInterrupted": any(marks.values()),
-            "isDrained": os.path.exists(state + "/drained"),
             "withOldAuthority": started_before(starts, EXECUTOR_TLS + "authority.pem"),
             "withOldCertificate": started_before(starts, EXECUTOR_TLS + "certificate.pem"),
         }

@@ -3,7 +3,6 @@
 import glob
 import os
 import re
-import time
 from typing import Any, Dict, List, Optional
 
 from programs.cli.start_times import boot_time, read_or_empty
@@ -63,8 +62,8 @@ def progress_of_runs():
     runs = {}
     for mark in glob.glob(STATE + "/unfinished/*"):
         request, _, pending = read_or_empty(mark).decode("utf-8").strip().partition(" ")
-        stage = "finished" if pending == "finished" else "begun" if os.path.exists(pending) or not pending else "done"
-        runs[os.path.basename(mark)] = {"request": request, "stage": stage, "age": int(time.time() - os.path.getmtime(mark))}
+        stage = "begun" if os.path.exists(pending) or not pending else "done"
+        runs[os.path.basename(mark)] = {"request": request, "stage": stage}
     return runs
 
 
@@ -74,6 +73,5 @@ def pending_restarts(services):
         "reboot": reboot_reason(),
         "services": [service for service in services if runs_replaced_code(service)],
         "runs": progress_of_runs(),
-        "isDrained": os.path.exists(STATE + "/drained"),
         "isUpdated": os.path.exists(STATE + "/health.json") and not read_or_empty(STATE + "/changed"),
     }

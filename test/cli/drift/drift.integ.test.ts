@@ -334,12 +334,6 @@ describe("a repair", () => {
     expect([...cluster.events, ...writes()]).toEqual(["repair node-2"]);
   });
 
-  test("reactivates the agent that an interrupted one has drained", async () => {
-    world.drift.set("agents-0001", { isDrained: true });
-    cluster.machine("agents-0001").agent = "drained";
-    expect([(await run("--repair", "--yes")).status, cluster.machine("agents-0001").agent]).toEqual([0, "active"]);
-  });
-
   test("restores what an application depends on first", async () => {
     SHOP.forEach(({ id }) => edit(id, { cmd: "edited" }));
     await run("--repair", "--yes");

@@ -1,6 +1,6 @@
-import { existsSync, writeFileSync } from "fs";
+import { rmSync, writeFileSync } from "fs";
+import { join } from "path";
 import type { MemberState } from "../../../cli/health/reports";
-import { oldMarkName } from "../../../cli/patching/marks";
 import { FakeCluster } from "../../fakes/operations/fake-cluster";
 import { after, eventsLike, killAfter, run, withOperatedCluster } from "./operated-cluster";
 
@@ -104,7 +104,6 @@ describe.each([
     await killAfter(cluster, late, words);
     const { operation } = cluster.operation.record;
     cluster.operation.set({ operation: operation && { ...operation, updated: operation.updated - MONTH } }, MONTH);
-    cluster.machines.forEach(({ patches }) => Object.values(patches.runs).forEach((mark) => Object.assign(mark, { age: MONTH })));
     // The machine of the unfinished step would come first.
     cluster.operation.set({
       operation: cluster.operation.record.operation && { ...cluster.operation.record.operation, step: [] },
@@ -202,41 +201,14 @@ test("a reboot without an effect leaves the voter's services running", async () 
   expect(eventsLike(cluster, /^reboot/)).toEqual(["reboot node-2"]);
 });
 
-describe("what version 0.2.0 has left unfinished", () => {
-  test("of a reboot is finished, except that an old mark saves no machine", async () => {
-    const request = oldMarkName([], true, undefined);
-    cluster.machine("node-2").patches.runs.reboot = { request, stage: "done", age: MONTH };
-    cluster.machine("node-3").patches.runs.reboot = { request, stage: "done", age: 60 };
-    const agent = Object.assign(cluster.machine("agents-0001"), { agent: "drained" });
-    agent.patches.runs.reboot = { request, stage: "done", age: 10 };
-    cluster.secrets.withDrainMarker.add(agent);
-    expect(await run(cluster, "reboot --all")).toMatch(/^exit 0/);
-    const rebooted = eventsLike(cluster, /^reboot/).map((event) => event.split(" ")[1]);
-    expect({ rebooted, agent: agent.agent, marked: cluster.secrets.withDrainMarker.size }).toEqual({
-      rebooted: ["node-2", "node-1", "agents-0002", "agents-0003", "agents-0004"],
-      agent: "active",
-      marked: 0,
-    });
-    await run(cluster, "reboot --all");
-    expect(eventsLike(cluster, /^reboot node-3/)).toHaveLength(1);
-  });
-
-  test("of a replacement is reverted", async () => {
-    const [voter, agent] = [cluster.machine("node-2"), cluster.machine("agents-0001")];
-    const entryOf = ({ manifest, instanceId }: typeof voter) => ({ nodes: manifest.path, instanceId, volumes: {} });
-    voter.stopped.add("marathon");
-    agent.agent = "drained";
-    const entries = {
-      [voter.fqdn]: { ...entryOf(voter), stopped: ["marathon"], wasHealthy: true },
-      [agent.fqdn]: entryOf(agent),
-    };
-    writeFileSync(cluster.resumeFile, JSON.stringify(entries));
-    expect(await run(cluster, "replace")).toMatch(/^exit 0\n[^]*Returned node-2, agents-0001 to the cluster/);
-    expect({ events: cluster.events, hasFile: existsSync(cluster.resumeFile) }).toEqual({
-      events: ["start marathon on node-2", "undrain agents-0001"],
-      hasFile: false,
-    });
-  });
+test("replace refuses to start beside a file with unfinished replacements", async () => {
+  const file = join(cluster.project.folder, "cdktf.out/stacks/mesos/unfinished-replacements.json");
+  writeFileSync(file, JSON.stringify({ [cluster.machine("node-2").fqdn]: { instanceId: "i-old" } }));
+  const output = await run(cluster, "replace node-2");
+  rmSync(file);
+  expect(output).toMatch(/^exit 1\n[^]*an unfinished replace in \S+\.json; finish it with that version, or delete the file/);
+  expect(cluster.events).toEqual([]);
+  expect(await run(cluster, "replace node-2")).toMatch(/^exit 0/);
 });
 
 test("reboot stops no needed voter because one reading falls into an election", async () => {

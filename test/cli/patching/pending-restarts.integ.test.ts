@@ -72,13 +72,6 @@ describe.each(PYTHONS)("with %s", (python) => {
     };
     expect(runs(marks.writeCommands)).toMatchObject({ reboot: { request: "a1", stage: "begun" } });
     expect(runs(["rm /run/pending"])).toMatchObject({ reboot: { request: "a1", stage: "done" } });
-    expect(runs(["touch -d '25 hours ago' /var/lib/mesos-constructs/unfinished/reboot"]).reboot?.age).toBeGreaterThanOrEqual(
-      25 * 3600,
-    );
-    // Version 0.2.0 wrote this at the end of a run.
-    expect(runs(["echo a1 finished > /var/lib/mesos-constructs/unfinished/reboot"])).toMatchObject({
-      reboot: { request: "a1", stage: "finished" },
-    });
     expect(runs([marks.removeCommand])).toEqual({});
   });
 

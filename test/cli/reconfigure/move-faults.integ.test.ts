@@ -157,7 +157,7 @@ describe("Marathon's ID", () => {
     expect(world.events.at(-1)).toBe("finish");
   });
 
-  test("must be taken over, even if version 0.2.0 has not recorded it", async () => {
+  test("must be taken over, even if the record lacks it", async () => {
     const world = await stoppedBefore(/^drain/);
     Object.assign(world, {
       record: { ...world.record, frameworks: [] },

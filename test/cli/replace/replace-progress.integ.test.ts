@@ -83,13 +83,11 @@ describe("with a deployed cluster", () => {
   test("leaves the agent of a new instance drained if a deployment has drained it since", async () => {
     at("replace agents-0002", () => cluster.interrupt());
     await replace("agents-0002");
-    // The operation was given up, and a deployment with this version is about to update the agent.
+    // The operation was given up, and a deployment is about to update the agent.
     cluster.operation.set({});
-    cluster.terraform.outputs.set("mesos", { mesos_constructs: { value: { version: "0.3.0", format: 2 } } });
     cluster.machine("agents-0002").agent = "drained";
     cluster.events.length = 0;
     const output = await replace();
-    cluster.terraform.outputs.clear();
     expect(output).toContain("An earlier run has replaced agents-0002");
     expect(cluster.events).not.toContain("undrain agents-0002");
   });
@@ -270,7 +268,7 @@ describe("the listed steps", () => {
     expect(cluster.terraform.applied).not.toContain("terraform_data.migrate_database");
   });
 
-  test("are missing in the synthesis of an older version, which replace refuses", async () => {
+  test("must be listed in the synthesized stack", async () => {
     cluster.deploy(deployed());
     writeFileSync(file(), readFileSync(file(), "utf8").replace("mesosConstructsSteps", "other"));
     expect(await replace("node-2")).toMatch(/^exit 1\n.*synthesized mesos; run cdktn synth again\n$/);

@@ -133,7 +133,7 @@ test("a run that finds nothing to do deletes the lock of a killed one", async ()
   expect(cluster.parameters.versions.size).toBe(0);
 });
 
-test("finishes a restore of version 0.2.0, which has left only the tags of its volumes", async () => {
+test("finishes a restore that has left only the tags of its volumes", async () => {
   for (const name of OTHERS) {
     cluster.machine(name).power = "terminated";
     SERVICES.forEach((service) => (volumes.volumeOf(name, service).tags["mesos-constructs:restoring"] = "true"));

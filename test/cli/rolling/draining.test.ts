@@ -40,24 +40,13 @@ describe("an operation", () => {
     expect([owned(), names(all.filter((agent) => drains.hasDrained(agent)))]).toEqual(["agent-4", "agent-4"]);
   });
 
-  test.each([
-    ["agent-1 held, agent-2 drained, agent-3 inactive", false, "agent-2"],
-    ["masters silent", false, "agent-1 agent-2 agent-3 agent-4"],
-    ["", true, "agent-1 agent-2 agent-3 agent-4"],
-  ])("with %j and marks: %s, inherits %j", (facts, areMarked, agents) => {
-    drains.inherit(read(facts), all, areMarked);
-    expect(owned()).toBe(agents);
-  });
-
   test("can disown only the drains of this run", async () => {
     operation = await lockedOperation({ drained: [fqdn("agent-1")] });
     drains = new Drains(operation);
-    drains.inherit(read(), machines("agent-2"), true);
-    drains.inherit(read(), machines("agent-3"), false);
     ownAll();
 
     drains.disown(all);
-    expect(owned()).toBe("agent-1 agent-2");
+    expect(owned()).toBe("agent-1");
   });
 
   test("drains no active agent beside a deployment's drain with the same masters", () => {
@@ -166,17 +155,5 @@ describe("a reactivation", () => {
       "reactivating agent-1 failed: forbidden; run this command again to continue",
     );
     expect(owned()).toContain("agent-1");
-  });
-
-  test("removes the mark of version 0.2.0, until that has succeeded once", async () => {
-    drains.inherit(read(), machines("agent-1"), true);
-    sketch.set("agent-1 silent");
-    await expect(drains.reactivate(read(), all)).rejects.toThrow("agent-1: timed out; correct this");
-
-    sketch.set("agent-1 running");
-    await drains.reactivate(read(), all);
-    await drains.reactivate(read(), all);
-    const removal = { host: "agent-1", script: "rm -f /var/lib/mesos-constructs/drained", seconds: 60 };
-    expect(sketch.calls.filter(({ script }) => script !== "undrain")).toMatchObject([removal, removal]);
   });
 });

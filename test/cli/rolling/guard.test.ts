@@ -58,19 +58,6 @@ describe("at its start, a guard", () => {
   ])("that accepts the loss of %j keeps the step %j and the drain %j", async (facts, step, drained) => {
     expect(openWork(await resume(ON_AGENT, facts, ["agent-1"]))).toEqual({ step, drained });
   });
-
-  test("takes over the drains and the counts of version 0.2.0", async () => {
-    const guard = await resume({}, "agent-1 drained");
-    guard.inheritDrains(machines("agent-1 agent-2"), { areMarked: false });
-    guard.requireInstances({ other: { "/api": 2 } });
-
-    expect(openWork(guard).drained).toBe("agent-1");
-    expect(guard.operation.obligations.baseline).toEqual({
-      instances: { "node marathon": { "/web": 4 }, other: { "/api": 2 } },
-      flawed: {},
-      silentMasters: [],
-    });
-  });
 });
 
 test.each([

@@ -133,17 +133,6 @@ test("rotate writes no secret that has changed since its comparison", async () =
   });
 });
 
-test("rotate finds the mark of its own drain on a machine, and removes it", async () => {
-  put(boot(PYTHONS[0]), "new");
-  put("/var/lib/mesos-constructs/drained", "");
-  const first = await cluster.run("rotate", "--yes");
-  expect(first).toMatchObject({
-    status: 0,
-    stdout: expect.stringContaining("Reactivates ip-10-0-1-1, which an earlier run has drained."),
-  });
-  expect((await cluster.run("rotate", "--yes")).stdout).toContain("All machines have the current secrets");
-});
-
 test("rotate keeps a secret if the machine's script has written no new value", async () => {
   const path = boot(PYTHONS[0]);
   put(SECRETS_SCRIPT, "#!/bin/sh\n");

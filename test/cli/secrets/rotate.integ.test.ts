@@ -43,7 +43,6 @@ const reports = (report: Partial<SecretsReport>): Reports =>
         files: [],
         services: [],
         isInterrupted: false,
-        isDrained: false,
         withOldAuthority: [],
         withOldCertificate: [],
         ...report,

@@ -150,7 +150,7 @@ export class ResizingWorld extends VoterWorld {
       const data = { isMounted: true, position: [5, 5, 100] };
       return { name: check.service, problem: this.faults.get(key) ?? null, members, data };
     });
-    const restarts = { reboot: null, services: [], runs: {}, isDrained: false, isUpdated: true };
+    const restarts = { reboot: null, services: [], runs: {}, isUpdated: true };
     return {
       checks: own.map(([, check]) => check),
       services,

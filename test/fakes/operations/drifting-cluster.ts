@@ -22,7 +22,6 @@ type Block = Record<string, never> & { readonly "//": { readonly metadata: { rea
 export interface MachineDrift {
   differences?: Array<{ kind: string; name: string; changes: string[]; restarts: string[] }>;
   added?: string[];
-  isDrained?: boolean;
 }
 
 const DESCRIPTION = describing(machineOf(OS, { files: [file("/etc/flag", "deployed\n")], services: [service("mesos-agent")] }));
@@ -92,13 +91,10 @@ export class DriftingCluster {
       return "";
     };
     if (/^describe_software$/m.test(script)) {
-      return Promise.resolve(encodeReport({ differences: [], added: [], isDrained: false, ...drift }));
+      return Promise.resolve(encodeReport({ differences: [], added: [], ...drift }));
     }
     if (/^repair$/m.test(script)) {
       return record("repair", { differences: [] });
-    }
-    if (/^(touch|rm -f) \S+\/drained$/.test(script)) {
-      return record(script.startsWith("touch") ? "mark" : "unmark", { isDrained: script.startsWith("touch") });
     }
     return /^exec > |"definitions":/m.test(script) ? (this.onProgram?.(script) ?? this.runProgram(script)) : undefined;
   }

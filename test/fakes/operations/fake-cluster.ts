@@ -112,7 +112,6 @@ export class FakeCluster {
   public reset(): void {
     let number = 10;
     this.servicesWithoutLeader.clear();
-    rmSync(this.resumeFile, { force: true });
     this.terraform = this.newTerraform();
     this.machines = this.manifests.flatMap(([stack, manifests]) => {
       return manifests.flatMap((manifest) => {
@@ -158,11 +157,6 @@ export class FakeCluster {
   /** Interrupts the command of `run()`. */
   public interrupt(): void {
     this.runner?.interrupt();
-  }
-
-  /** The file in which `replace` of version 0.2.0 recorded its progress. */
-  public get resumeFile(): string {
-    return join(this.project.folder, "cdktf.out/stacks/mesos/unfinished-replacements.json");
   }
 
   /** The machine that leads a service, if one runs it. */
@@ -383,10 +377,6 @@ export class FakeCluster {
   }
 
   private async rotateOn(machine: FakeMachine, script: string): Promise<string> {
-    if (/^rm -f \/var\/lib\/mesos-constructs\/drained$/m.test(script)) {
-      this.secrets.withDrainMarker.delete(machine);
-      await this.recordEvent(`unmark ${machine.hostname}`);
-    }
     if (/^restart_marked$/m.test(script)) {
       this.secrets.restart(machine);
       await this.recordEvent(`restart ${machine.hostname}`);

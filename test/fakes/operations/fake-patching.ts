@@ -37,9 +37,9 @@ export class FakePatches {
   }
 }
 
-export function pendingRestarts(cluster: FakeCluster, machine: FakeMachine): PendingRestarts {
+export function pendingRestarts(machine: FakeMachine): PendingRestarts {
   const { reboot, services, runs, isUpdated } = machine.patches;
-  return { reboot, services, runs, isUpdated, isDrained: cluster.secrets.withDrainMarker.has(machine) };
+  return { reboot, services, runs, isUpdated };
 }
 
 /** Fakes `drain.py` or `undrain.py`. With `held`, the request is an operator's, whose drain lasts until the operator ends it. */
@@ -123,7 +123,7 @@ async function runCommands(cluster: FakeCluster, machine: FakeMachine, script: s
     }
   };
   if (startedRun !== undefined) {
-    patches.runs[startedRun] = { request, stage: "begun", age: 0 };
+    patches.runs[startedRun] = { request, stage: "begun" };
   }
   if (service !== undefined) {
     cluster.handOverLeadership(machine, service);
@@ -131,7 +131,7 @@ async function runCommands(cluster: FakeCluster, machine: FakeMachine, script: s
     patches.services = patches.services.filter((each) => each !== service);
     await cluster.recordEvent(`restart ${service} on ${hostname}`);
     requireHealth([service]);
-    patches.runs[startedRun] = { request, stage: "done", age: 0 };
+    patches.runs[startedRun] = { request, stage: "done" };
   }
   if (/^install_updates$/m.test(script)) {
     patches.updates = 0;

@@ -42,7 +42,7 @@ export function machineReport(cluster: FakeCluster, machine: FakeMachine): Machi
   const expires = machine.certificateExpires;
   const certificates = expires === undefined ? [] : [{ path: machine.certificatePath, expires: Number(expires) / 1000 }];
   const disks = [{ path: "/", percent: machine.diskPercent }];
-  const restarts = pendingRestarts(cluster, machine);
+  const restarts = pendingRestarts(machine);
   return { checks, services, disks, certificates, restarts, drains: machine.patches.drains, bootFailure: machine.bootFailure };
 }
 

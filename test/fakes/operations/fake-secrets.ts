@@ -7,8 +7,6 @@ export class FakeSecrets {
   public readonly parameters = new Map<string, string>();
   /** Running executors by machine. They keep the files that they started with. */
   public readonly executors = new Map<FakeMachine, readonly string[]>();
-  /** The machines that have the file `drained`. */
-  public readonly withDrainMarker = new Set<FakeMachine>();
   /** The machines on which the last `restart()` found no service to restart. */
   public readonly hadNothingToRestart = new Set<FakeMachine>();
 
@@ -72,7 +70,6 @@ export class FakeSecrets {
       files,
       services,
       isInterrupted: false,
-      isDrained: this.withDrainMarker.has(machine),
       withOldAuthority: executors,
       withOldCertificate: executors,
     };

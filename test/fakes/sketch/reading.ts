@@ -75,7 +75,7 @@ function reportOf(machine: ClusterMachine, facts: Facts): MachineReport {
       data: { isMounted: true, position: [1] },
     };
   });
-  const restarts = { reboot: null, services: [], runs: {}, isDrained: false, isUpdated: true };
+  const restarts = { reboot: null, services: [], runs: {}, isUpdated: true };
   return { checks: machine.checks, services, disks: [], certificates: [], restarts, drains: {}, bootFailure: null };
 }
 

@@ -158,7 +158,6 @@ function compareSecrets(session: Session): object {
     ],
     services: changed || files.has(`${STATE_FOLDER}/restart/${service}`) ? [service] : [],
     isInterrupted: false,
-    isDrained: files.has(`${STATE_FOLDER}/drained`),
     withOldAuthority: [],
     withOldCertificate: [],
   };
@@ -191,7 +190,6 @@ function compareFiles({ machine }: Session): object {
       ...stopped.map((service) => ({ kind: "service", name: service, changes: ["stopped -> started"], restarts: [service] })),
     ],
     added: [],
-    isDrained: machine.files.has(`${STATE_FOLDER}/drained`),
   };
 }
 

@@ -22,7 +22,6 @@ export function reportMachine(session: Session, input: { checks: readonly Health
       reboot: machine.needsReboot ? "a new kernel" : null,
       services: [],
       runs: progressOfRuns(session),
-      isDrained: machine.files.has(`${STATE_FOLDER}/drained`),
       isUpdated: machine.recordedChecks !== undefined && !machine.hasUnfinishedUpdate,
     },
     drains: Object.fromEntries(drains),
@@ -62,17 +61,12 @@ function dataOf({ volumes, instanceId }: Machine, service: string): object {
   };
 }
 
-function progressOfRuns({ world, machine: { files } }: Session): object {
+function progressOfRuns({ machine: { files } }: Session): object {
   const runs: Record<string, object> = {};
-  for (const [path, { text, time }] of files) {
+  for (const [path, { text }] of files) {
     if (path.startsWith(`${STATE_FOLDER}/unfinished/`)) {
       const [request, pending] = text.split(" ");
-      const progress = files.has(pending) ? "begun" : "done";
-      runs[path.replace(/.*\//, "")] = {
-        request,
-        stage: pending === "finished" ? pending : progress,
-        age: Math.floor(world.clock.now - time),
-      };
+      runs[path.replace(/.*\//, "")] = { request, stage: files.has(pending) ? "begun" : "done" };
     }
   }
   return runs;

@@ -1,4 +1,3 @@
-import { rmSync } from "fs";
 import fc from "fast-check";
 import { FakeCluster } from "../../fakes/operations/fake-cluster";
 import { IS_LONG_RUN } from "../../support/long-run";
@@ -25,8 +24,6 @@ export const SPARE_AGENT = "agents-0002";
 /** The circumstances of one scenario. The failure of a test prints them. */
 const circumstances = fc.record({
   leaders: fc.tuple(fc.nat(2), fc.nat(2), fc.nat(2)),
-  /** Whether the next run is on a different computer. */
-  losesResumeFile: fc.boolean(),
   /** Whether a failed apply has destroyed its instances, and a failed restart has left its daemon down. */
   destroys: fc.boolean(),
 });
@@ -163,13 +160,10 @@ class Scenario {
     const { cluster, variant, conditions, violations } = this;
     // After its update steps have failed or finished, the command takes the same names as a new request, and says so.
     const knowsFirstRun =
-      first.status === 0 || !(conditions.losesResumeFile || first.stderr.includes("naming a machine replaces it again"));
+      first.status === 0 || !first.stderr.includes("naming a machine replaces it again");
     let last = first;
     if (first.status !== 0) {
       violations.push(...violationsAfterFailure(cluster, first.stderr, variant.drained));
-      if (conditions.losesResumeFile) {
-        rmSync(cluster.resumeFile, { force: true });
-      }
       last = await cluster.run(...variant.args);
     }
     try {
@@ -208,8 +202,7 @@ export async function survivesFaultsAtEvents(cluster: FakeCluster, variant: Comm
 
 /** All scenarios have the same leaders, because these decide the order of the reads. */
 export function survivesFailingReads(cluster: FakeCluster, variant: CommandVariant): Promise<void> {
-  // Time passes before the next run. Only the resume file then tells a machine that has left its group from a misspelled name.
-  const conditions = { ...fc.sample(circumstances, 1)[0], losesResumeFile: false };
+  const [conditions] = fc.sample(circumstances, 1);
   return failEachRead(
     cluster,
     (read) => new Scenario(cluster, variant, conditions).withFailingRead(read),
@@ -218,5 +211,5 @@ export function survivesFailingReads(cluster: FakeCluster, variant: CommandVaria
 }
 
 export function needsConfirmation(cluster: FakeCluster, variant: CommandVariant): Promise<void> {
-  return new Scenario(cluster, variant, { leaders: [0, 0, 0], losesResumeFile: false, destroys: false }).withoutConfirmation();
+  return new Scenario(cluster, variant, { leaders: [0, 0, 0], destroys: false }).withoutConfirmation();
 }

@@ -1,5 +1,4 @@
 // What must hold in a `FakeCluster`, whichever command runs, and whatever fails.
-import { existsSync } from "fs";
 import { isSignedBy } from "../../../cli/secrets/certificates";
 import { FakeCluster } from "../../fakes/operations/fake-cluster";
 import { FakeMachine } from "../../fakes/operations/fake-machine";
@@ -80,7 +79,6 @@ export function violationsAfterFailure({ machines }: FakeCluster, stderr: string
 
 /** The rules that the cluster breaks after a successful run. `drained` has the agents that the command must leave drained. */
 export function violationsAfterSuccess(cluster: FakeCluster, drained: readonly string[]): string[] {
-  const { resumeFile, secrets, terraform } = cluster;
   const isWrong = ({ hostname, agent, stopped, broken }: FakeMachine) =>
     agent !== (drained.includes(hostname) ? "drained" : "active") || stopped.size + broken.size > 0;
   return [
@@ -88,8 +86,6 @@ export function violationsAfterSuccess(cluster: FakeCluster, drained: readonly s
       .filter(isWrong)
       .map(({ hostname, agent, stopped, broken }) => `${hostname} is ${agent}, and lacks [${[...stopped, ...broken]}]`),
     ...incompleteApplications(cluster),
-    ...(existsSync(resumeFile) ? ["the resume file is left"] : []),
-    ...namesOf([...secrets.withDrainMarker]).map((name) => `${name} keeps its mark`),
-    ...terraform.applied.filter((address) => address.includes("migrate")).map((address) => `${address} has run`),
+    ...cluster.terraform.applied.filter((address) => address.includes("migrate")).map((address) => `${address} has run`),
   ];
 }

@@ -175,7 +175,7 @@ export class Machines {
   }
 }
 
-/** Until 0.4.0, the state of a pool had whole programs. A program that only becomes a checksum has not changed. */
+/** The state of a pool can have whole programs. A program that only becomes a checksum has not changed. */
 function withChecksums({ before, after }: Versions): Versions {
   const paths = before.keys.filter(
     (path) => isProgramChecksum(after.get(path).text) && !isProgramChecksum(before.get(path).text),

@@ -115,7 +115,7 @@ function subjectOf(cleanup: Cleanup | undefined): Subject {
   return SUBJECTS.get(kindOf(cleanup?.removal)) ?? "setting";
 }
 
-/** Steps of earlier versions have no description. Those of a team have the ARN of its parameter instead. */
+/** A step in the state can lack a description. The steps of a team have the ARN of its parameter instead. */
 function cleanupKeyIn(triggers: Value): string | undefined {
   const parameter = /^arn:.*:parameter(\/.*)/.exec(triggers.get("team").text)?.[1];
   if (parameter !== undefined) {
