@@ -1,3 +1,4 @@
+import { scanTemplate } from "../contracts/stack/template-syntax";
 import { ESCAPES } from "../machine/files/reference-escapes";
 
 /** A part of a Terraform template: text, or the expression between `${` and `}`. */
@@ -5,21 +6,7 @@ export type TemplatePart = { readonly literal: string } | { readonly expression:
 
 /** Splits a template. Escapes (`$${`, `%%{`) and constant expressions (`${"$"}`) become text. */
 export function templateParts(template: string): TemplatePart[] {
-  const start = /(\$\$|%%|\$)\{/g;
-  const parts: TemplatePart[] = [];
-  let at = 0;
-  for (let found = start.exec(template); found !== null; found = start.exec(template)) {
-    parts.push({ literal: template.slice(at, found.index) });
-    if (found[1] === "$") {
-      const end = endOfExpression(template, start.lastIndex);
-      parts.push(constant(template.slice(start.lastIndex, end)));
-      start.lastIndex = end + 1;
-    } else {
-      parts.push({ literal: found[0].slice(1) });
-    }
-    at = start.lastIndex;
-  }
-  return [...parts, { literal: template.slice(at) }];
+  return partsAt(template, { depth: 0, end: template.length }, (text) => text);
 }
 
 /** Returns the parts of the template in a call such as `${base64gzip("...")}`, and `undefined` for other expressions. */
@@ -28,8 +15,20 @@ export function argumentParts(functionName: string, template: string): TemplateP
   if (!template.startsWith(call) || !template.endsWith('")}')) {
     return undefined;
   }
-  const inner = template.slice(call.length, -'")}'.length);
-  return templateParts(inner).map((part) => ("literal" in part ? { literal: unquote(part.literal) } : part));
+  // The argument is inside of an expression and a quoted string.
+  return partsAt(template, { depth: 2, end: template.length - '")}'.length }, unquote);
+}
+
+/** The constants at one depth, each with the code that follows it. The last part stops at `end`. */
+function partsAt(template: string, range: { depth: number; end: number }, decode: (text: string) => string): TemplatePart[] {
+  const constants = scanTemplate(template).constants.filter(({ depth }) => depth === range.depth);
+  return constants.flatMap(({ start, end }, index) => {
+    const text = { literal: withoutEscapes(decode(template.slice(start, end))) };
+    const code = template.slice(end, constants[index + 1]?.start ?? range.end);
+    // A directive or an unfinished expression stays as it is.
+    const expression = /^\$\{(.*)\}$/s.exec(code)?.[1];
+    return code === "" ? [text] : [text, expression === undefined ? { literal: code } : constant(expression)];
+  });
 }
 
 /** Joins the parts of a template. `show` returns the text for an expression. */
@@ -48,9 +47,7 @@ function constant(expression: string): TemplatePart {
     return "literal" in part ? { literal: part.literal.split(JSON.parse(from)).join(JSON.parse(to)) } : part;
   }
   const text = /^"((?:[^"\\]|\\.)*)"$/.exec(expression)?.[1];
-  return text === undefined || /(?<!\$)\$\{/.test(text)
-    ? { expression }
-    : { literal: unquote(text).replace(/([$%])\1\{/g, "$1{") };
+  return text === undefined || /(?<!\$)\$\{/.test(text) ? { expression } : { literal: withoutEscapes(unquote(text)) };
 }
 
 /** The library writes only escapes that Terraform shares with JSON. */
@@ -58,32 +55,6 @@ function unquote(text: string): string {
   return JSON.parse(`"${text}"`) as string;
 }
 
-/** Returns the index of the `}` that ends an expression. */
-function endOfExpression(text: string, start: number): number {
-  let depth = 0;
-  for (let at = start; at < text.length; at++) {
-    if (text[at] === '"') {
-      at = endOfString(text, at + 1);
-    } else if (text[at] === "{") {
-      depth++;
-    } else if (text[at] === "}" && depth-- === 0) {
-      return at;
-    }
-  }
-  return text.length;
-}
-
-function endOfString(text: string, start: number): number {
-  for (let at = start; at < text.length; at++) {
-    if (text[at] === "\\") {
-      at++;
-    } else if (text[at] === '"') {
-      return at;
-    } else if (text.startsWith("$${", at)) {
-      at += 2;
-    } else if (text.startsWith("${", at)) {
-      at = endOfExpression(text, at + 2);
-    }
-  }
-  return text.length;
+function withoutEscapes(text: string): string {
+  return text.replace(/([$%])\1\{/g, "$1{");
 }

@@ -57,3 +57,11 @@ test.each(["text", '${filebase64("a")}', "${base64gzip(local.text)}", "H4sIAAAA"
     expect(argumentParts("base64gzip", template)).toBeUndefined();
   },
 );
+
+test.each([
+  ["a comment in an expression", "a ${1 /* c */} $${b}", "a <1 /* c */> ${b}"],
+  ["directives", "%{ if x }${y}%{ endif }", "%{ if x }<y>%{ endif }"],
+  ["an unfinished expression", '${a} ${f("b', '<a> ${f("b'],
+])("reads a user's template with %s", (_, template, expected) => {
+  expect(joinParts(templateParts(template), show)).toBe(expected);
+});

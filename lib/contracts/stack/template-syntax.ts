@@ -11,6 +11,8 @@ export interface Constant {
   readonly start: number;
   readonly end: number;
   readonly isQuoted: boolean;
+  /** The number of expressions, braces, and quoted strings around it. */
+  readonly depth: number;
 }
 
 /** Escapes text for a quoted string of Terraform, which lacks JSON's `\b` and `\f`. */
@@ -44,31 +46,39 @@ export function mapExpressions(template: string, convert: (code: string) => stri
 
 /** Empty if the template is malformed, or has syntax that only a user's override can contain. */
 export function constantsOf(template: string): Constant[] {
+  const { constants, isExact } = scanTemplate(template);
+  return isExact ? constants : [];
+}
+
+/** Finds the constants of any template. They are only a guess if it is malformed, or has unsupported syntax. */
+export function scanTemplate(template: string): { readonly constants: Constant[]; readonly isExact: boolean } {
   const constants: Constant[] = [];
+  let isExact = true;
   const contexts = [IN_TEXT];
   let start = 0;
   let position = 0;
 
   for (;;) {
-    const context = contexts[contexts.length - 1];
+    const depth = contexts.length - 1;
+    const context = contexts[depth];
     context.lastIndex = position;
     const match = context.exec(template);
     if (match === null) {
-      return context === IN_TEXT ? [...constants, { start, end: template.length, isQuoted: false }] : [];
+      return depth === 0
+        ? { constants: [...constants, { start, end: template.length, isQuoted: false, depth }], isExact }
+        : { constants, isExact: false };
     }
 
     const [token] = match;
     position = context.lastIndex;
-    if (UNSUPPORTED.includes(token)) {
-      return [];
-    }
+    isExact &&= !UNSUPPORTED.includes(token);
     if (!["${", "%{", "{", "}", '"'].includes(token)) {
       continue;
     }
 
     const isQuoted = context === IN_QUOTES;
     if (context !== IN_EXPRESSION) {
-      constants.push({ start, end: match.index, isQuoted });
+      constants.push({ start, end: match.index, isQuoted, depth });
     }
     start = position;
 
