@@ -1,7 +1,7 @@
 import { IConstruct } from "constructs";
 import parse from "semver/functions/parse";
 import { RECORD_NAME } from "../contracts/stack/record-name";
-import { FORMAT, VERSION, VERSION_OUTPUT, VersionRecord } from "../contracts/stack/version";
+import { FORMAT, STUBBED_VERSION, VERSION, VERSION_OUTPUT, VersionRecord } from "../contracts/stack/version";
 import { TerraformResource, TerraformStack } from "../core/terraform";
 import { ObjectOutput } from "../terraform/object-output";
 import { escapeTemplate } from "../terraform/template-text";
@@ -73,5 +73,5 @@ export function versionArguments(stack: TerraformStack, version: string): { read
 
 /** `Testing.app()` hides cdktf's own version in the same way, so that an upgrade changes no snapshot. */
 function versionIn(stack: TerraformStack): string {
-  return stack.node.tryGetContext("cdktfVersion") === "stubbed" ? "stubbed" : VERSION;
+  return stack.node.tryGetContext("cdktfVersion") === "stubbed" ? STUBBED_VERSION : VERSION;
 }

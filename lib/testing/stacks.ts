@@ -1,11 +1,11 @@
 import type { ManifestLocal, NodesManifest } from "../contracts/manifests/nodes";
 import { withoutPoolLocals } from "../contracts/stack/pool-locals";
 import { withoutTextLocals } from "../contracts/stack/text-locals";
+import { STUBBED_VERSION, VERSION, VERSION_OUTPUT, VersionRecord } from "../contracts/stack/version";
 import { ConfigurationError } from "../core/errors";
 import { mapTexts } from "../core/plain-object";
 import { fillPlaceholders } from "../machine/placeholders";
 import type { DescribedMachine, DescriptionLocal } from "../nodes/description-local";
-import { contentsInScript } from "./from-text/machine-script";
 import { contentsInUserData } from "./from-text/user-data";
 import { describedContents, MachineContents } from "./machine-contents";
 import { otherBlocksOf } from "./other-blocks";
@@ -127,13 +127,11 @@ export class SynthesizedStacks {
   }
 
   /**
-   * The contents of the library's machine behind an instance, a launch template, or the step that sets up a host. Older stacks have no descriptions,
-   * and neither has user data that an escape hatch has replaced, so their text is parsed.
+   * The contents of the library's machine behind an instance, a launch template, or the step that sets up a host. User data that
+   * an escape hatch has replaced has no description, so its text is parsed.
    */
   public contentsOf(resource: SynthesizedResource): MachineContents | undefined {
-    return (
-      this.described.get(resource.label) ?? (resource.type === "null_resource" ? contentsInScript : contentsInUserData)(resource)
-    );
+    return this.described.get(resource.label) ?? contentsInUserData(resource);
   }
 
   /** The groups, pools, and existing hosts that the stacks describe. */
@@ -197,22 +195,26 @@ export class SynthesizedStacks {
   }
 }
 
-function manifestsIn(json: StackJson): Array<Pick<NodesManifest, "kind" | "pool" | "scaling" | "resources">> {
-  const manifests = Object.values(json.locals ?? {}).flatMap((local) => local?.mesosConstructsNodes ?? []);
-  return manifests.length > 0
-    ? manifests
-    : blocksOf(json).flatMap(([type, id, block]) => olderManifest(`${type}.${id}`, block) ?? []);
+function manifestsIn(json: StackJson): NodesManifest[] {
+  return Object.values(json.locals ?? {}).flatMap((local) => local?.mesosConstructsNodes ?? []);
 }
 
-/** Stacks from older versions have no manifests. Users read them to compare machines before an upgrade. */
-function olderManifest(address: string, block: Block): Pick<NodesManifest, "kind" | "pool" | "resources"> | undefined {
-  const [, end, prefix] =
-    /^\$\{\{for i in range\(1, (\d+)\) : format\("(.+)-%04d", i\) => element/.exec(String(block.for_each)) ?? [];
-  if (address.startsWith("aws_network_interface.") && prefix !== undefined) {
-    return { kind: "pool", pool: { prefix, size: Number(end) - 1 }, resources: [address] };
+/** Only the version that has synthesized a stack knows the form of its descriptions and texts. */
+function checkVersion(name: string, json: StackJson): void {
+  const record = json.output?.[VERSION_OUTPUT]?.value as VersionRecord | undefined;
+  if (record === undefined ? blocksOf(json).some(runsLibraryCode) : ![VERSION, STUBBED_VERSION].includes(record.version)) {
+    throw new ConfigurationError("SynthesizedCluster", {
+      what: `${name} must be synthesized with mesos-constructs ${VERSION}`,
+      got: record?.version,
+      fix: "synthesize it again, or read it with the version that has synthesized it",
+    });
   }
-  const isHost = metadata(block).path?.endsWith("/setup/Resource") === true && "fqdn" in Object(block.triggers);
-  return isHost ? { kind: "hosts", resources: [address] } : undefined;
+}
+
+/** Whether a resource is one of the library's instances or remote steps. A stack with those records its version. */
+function runsLibraryCode([type, , block]: [string, string, Block]): boolean {
+  const text = JSON.stringify(block);
+  return (type === "aws_instance" || text.includes('"remote-exec"')) && text.includes("mesos-constructs");
 }
 
 function parseStack(text: string, oneOfMany: boolean): Stack {
@@ -225,6 +227,7 @@ function parseStack(text: string, oneOfMany: boolean): Stack {
     });
   }
   const name = metadata(json).stackName ?? "the stack";
+  checkVersion(name, json);
   const labels = blocksOf(json).map(([type, id, block]): [string, string] => {
     const address = `${type}.${id}`;
     return [address, label(name, metadata(block).path ?? address, oneOfMany)];

@@ -61,7 +61,8 @@ export class SynthesizedCluster {
   }
 
   /**
-   * Reads stacks that are already synthesized, in any language of CDK for Terraform.
+   * Reads stacks that are already synthesized, in any language of CDK for Terraform. Throws an error if a different version of
+   * this library has synthesized them.
    *
    * @param stacks content of `cdktf.out/stacks/<stack>/cdk.tf.json` for each stack. To read `warnings`, add the content of
    * `cdktf.out/manifest.json`

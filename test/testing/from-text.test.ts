@@ -1,28 +1,28 @@
-import { readFileSync } from "fs";
-import { join } from "path";
-import { gunzipSync } from "zlib";
 import { Instance } from "@cdktf/provider-aws/lib/instance";
 import { TerraformStack, TerraformVariable } from "cdktf";
 import { MachineContent, ZooKeeperEnsemble } from "../../lib";
-import { keyCommandLines, keyCommands, putFile } from "../../lib/in-place-update/commands";
-import { keyDownloads, machineFiles } from "../../lib/machine/machine-contents";
-import { MachineFragment } from "../../lib/machine/machine-fragment";
-import { OperatingSystem } from "../../lib/machine/operating-system";
+import { VERSION, VERSION_OUTPUT } from "../../lib/contracts/stack/version";
+import { putFile } from "../../lib/in-place-update/commands";
+import { MachineFile } from "../../lib/machine/machine-fragment";
 import { SynthesizedCluster } from "../../lib/testing";
-import { readMachineScript } from "../../lib/testing/from-text/machine-script";
+import { readStoredFiles } from "../../lib/testing/from-text/stored-files";
 import { newNetwork, newStack } from "../support/cluster";
-import { machineOf } from "../support/stacks/one-machine";
 
-test("reads a stack of ae4495f3 as that version did", () => {
-  const file = join(__dirname, "../released/stack-without-descriptions.json.gz");
-  const { stack, machines, table } = JSON.parse(gunzipSync(readFileSync(file)).toString());
-  const cluster = SynthesizedCluster.fromJson(JSON.stringify(stack));
-  expect([cluster.machines.map(({ text }) => text), cluster.table]).toEqual([machines, table]);
-  // Stacks of the first release have no manifests either.
-  const locals = Object.entries(stack.locals).filter(([name]) => name.startsWith("mesos_text_"));
-  const older = SynthesizedCluster.fromJson(JSON.stringify({ ...stack, locals: Object.fromEntries(locals) }));
-  expect(older.machines.map(({ hostnames }) => hostnames)).toEqual([["agents-0001", "agents-0002"], ["host-1"]]);
-  expect(older.table).toBe(table);
+describe("a stack of a different version", () => {
+  function readWith(output: object) {
+    const instance = { user_data: "#cloud-config\nruncmd: [echo mesos-constructs]\n" };
+    return SynthesizedCluster.fromJson(JSON.stringify({ resource: { aws_instance: { instance } }, output }));
+  }
+
+  test("is refused with its version", () => {
+    expect(() => readWith({ [VERSION_OUTPUT]: { value: { version: "0.4.0", format: 2 } } })).toThrow(
+      `must be synthesized with mesos-constructs ${VERSION}, got "0.4.0"; synthesize it again, or read it with the version`,
+    );
+  });
+
+  test("is refused if it has the library's machines, and records no version", () => {
+    expect(() => readWith({})).toThrow(`must be synthesized with mesos-constructs ${VERSION}; synthesize it again`);
+  });
 });
 
 test.each([
@@ -53,11 +53,8 @@ test("the description of a machine with replaced user data can refer to a differ
   expect(JSON.stringify(stack.toTerraform().locals)).not.toContain("${var.team}");
 });
 
-/** Reads the commands that older scripts of existing hosts have after `first_boot`. */
-function read(fragment: MachineFragment) {
-  const machine = machineOf(OperatingSystem.UBUNTU_16_04, fragment);
-  const commands = [...machineFiles(machine).map(putFile), ...keyDownloads(machine).flatMap(keyCommands)];
-  return { ...readMachineScript(`\nfirst_boot\n${commands.join("\n")}`, machine.fqdn), machine };
+function readStored(file: MachineFile) {
+  return readStoredFiles(putFile(file));
 }
 
 test.each([
@@ -68,21 +65,13 @@ test.each([
   ["with the end of a here-document", "END\nEND_2\nput 0644 /etc/b <<'END'\n"],
   ["with text like a command", "directory 0755 root /srv\nSERVICES='other'\nfirst_boot\n"],
   ["with characters that a shell cannot pass", "a\u0000b\r\n"],
-])("reads a file %s", (_, content) => {
-  const { files, directories, services } = read({ files: [{ path: "/etc/a file", content, mode: "0600" }] });
-  expect(files).toEqual([{ path: "/etc/a file", content, mode: "0600", base64: false }]);
-  expect([directories, services]).toEqual([[], {}]);
+])("reads a stored file %s", (_, content) => {
+  expect(readStored({ path: "/etc/a file", content, mode: "0600" })).toEqual([
+    { path: "/etc/a file", content, mode: "0600", base64: false },
+  ]);
 });
 
 test("reads binary files as base64", () => {
   const content = Buffer.from([0xff, 0xfe, 0]).toString("base64");
-  expect(read({ files: [{ path: "/etc/key", content, encoding: "b64" }] }).files[0]).toMatchObject({ content, base64: true });
-});
-
-test("reads the download of repository keys as commands", () => {
-  const key = { kind: "url" as const, url: "https://example.com/it's.asc" };
-  const repository = { kind: "apt" as const, name: "mesos", uri: "http://example.com", suite: "./", components: [], key };
-  const { commands, machine } = read({ repositories: [repository] });
-  expect(commands).toEqual(["signing_key /etc/apt/keyrings/mesos.gpg https://example.com/it's.asc gpg --dearmor"]);
-  expect(keyCommandLines(keyDownloads(machine))).toEqual(commands);
+  expect(readStored({ path: "/etc/key", content, encoding: "b64" })[0]).toMatchObject({ content, base64: true });
 });

@@ -12,12 +12,9 @@ export const PASSAGES = "mesos_passages";
 export const INDENTED = "mesos_indented";
 export const INDENT = "    ";
 
-/** Until 0.4.0, each text had its own local. */
-const OLD_LOCAL = "mesos_(?:text|bare|quoted)_[0-9a-f]{12}";
-
-const ANY_LOCAL = [TEXTS, PASSAGES, INDENTED, OLD_LOCAL].join("|");
+const ANY_LOCAL = [TEXTS, PASSAGES, INDENTED].join("|");
 const LOCAL = new RegExp(`^(?:${ANY_LOCAL})$`);
-const REFERENCE = new RegExp(String.raw`\$\{\(?local\.(${ANY_LOCAL})(?:\)\.(\w+))?\}`, "g");
+const REFERENCE = new RegExp(String.raw`\$\{\(local\.(${ANY_LOCAL})\)\.(\w+)\}`, "g");
 
 type Locals = Readonly<Record<string, unknown>>;
 
@@ -42,15 +39,15 @@ export function indentedPassages(names: readonly string[]): string {
 export function textResolver(locals: Locals = {}): (template: string) => string {
   const textCache = new Map<string, string>();
 
-  function textOf(local: string, name: string | undefined): string {
+  function textOf(local: string, name: string): string {
     if (local === INDENTED) {
       return textOf(PASSAGES, name).replace(/[^\n]+/g, `${INDENT}$&`);
     }
-    const stored = name === undefined ? locals[local] : (locals[local] as Locals | undefined)?.[name];
+    const stored = (locals[local] as Locals | undefined)?.[name];
     if (typeof stored !== "string") {
       throw new Error(`the stack lacks a text of local.${local}; synthesize it again, and do not override that local`);
     }
-    return resolve(local.startsWith("mesos_quoted_") ? JSON.parse(stored.slice("${".length, -"}".length)) : stored);
+    return resolve(stored);
   }
 
   function resolve(whole: string): string {
@@ -62,7 +59,7 @@ export function textResolver(locals: Locals = {}): (template: string) => string 
     const constantsByEnd = new Map(constantsOf(template).map((constant) => [constant.end, constant]));
     // A user's expression with a comment prevents parsing. Only a script then has references, which are quoted if it is a call.
     const unparsed = { isQuoted: /^\$\{\w+\(/.test(template) };
-    return template.replace(REFERENCE, (reference, local: string, name: string | undefined, position: number) => {
+    return template.replace(REFERENCE, (reference, local: string, name: string, position: number) => {
       // A user's text can look like a reference. It is then escaped, and lies inside a constant.
       const before = constantsByEnd.size > 0 ? constantsByEnd.get(position) : unparsed;
       if (before === undefined) {

@@ -64,7 +64,7 @@ export function readCloudConfig(
       .sort(naturalCompare),
     directories: readDirectories(commands),
     volumes: readVolumes(files),
-    downloads: [...readDownloads(commands), ...readDcosDownloads(commands, "dcos_fetch", "dcos_unpack")].sort(naturalCompare),
+    downloads: [...readDownloads(commands), ...readDcosDownloads(commands)].sort(naturalCompare),
     archiveChecks: commands.flatMap(([start, , check]) => (start === "why=$(sh" ? archiveCheckLines(check) : [])),
     firstBoot: runcmd.join("\n"),
     commands: bootcmd.filter((command) => systemctl(command) === undefined).map((c) => c.map(shellQuote).join(" ")),
@@ -202,16 +202,11 @@ export function splitShellWords(command: string): string[] {
   return found.map((word) => word.replace(/'([^']*)'|\\(.)/g, "$1$2"));
 }
 
-/**
- * The directories from packages of DC/OS, with one line for each directory and URL.
- *
- * @param fetch name of the command that downloads packages
- * @param unpack name of the command that fills a directory
- */
-export function readDcosDownloads(commands: ReadonlyArray<readonly string[]>, fetch: string, unpack: string): string[] {
+/** The directories from packages of DC/OS, with one line for each directory and URL. */
+function readDcosDownloads(commands: ReadonlyArray<readonly string[]>): string[] {
   const named = (name: string) => commands.filter(([program]) => program === name);
-  return named(unpack).flatMap(([, , , wanted, path]) =>
-    named(fetch).flatMap(([, url, checksum, offered]) => {
+  return named("dcos_unpack").flatMap(([, , , wanted, path]) =>
+    named("dcos_fetch").flatMap(([, url, checksum, offered]) => {
       const names = wanted.split(" ").filter((name) => offered.split(" ").includes(name));
       return names.length === 0 ? [] : dcosLine(path, names, url, checksum);
     }),

@@ -7,7 +7,7 @@ import { naturalCompare } from "../names";
 import type { SynthesizedResource } from "../stacks";
 import { argumentParts, joinParts, TemplatePart, templateParts } from "../terraform-template";
 import { CloudConfigContents, readCloudConfig } from "./cloud-config";
-import { readStoredFiles } from "./machine-script";
+import { readStoredFiles } from "./stored-files";
 
 /** The expression for the zone of an interface, which lists all subnets. */
 const ZONE = /^lookup\(\{.*\}, \S+\.subnet_id, ""\)$/;
@@ -101,7 +101,7 @@ function userDataParts({ type, raw }: SynthesizedResource): TemplatePart[] {
   return typeof plain === "string" ? templateParts(plain) : (compressedParts(String(compressed)) ?? []);
 }
 
-/** The template inside of compressed user data. Older versions did not mark it as sensitive. */
+/** The template inside of compressed user data, with or without the call that marks it as sensitive. */
 export function compressedParts(argument: string): TemplatePart[] | undefined {
   return argumentParts("base64gzip", argument.replace(/^\$\{sensitive\((.*)\)\}$/s, "$${$1}"));
 }

@@ -1,5 +1,5 @@
 import fc from "fast-check";
-import { textResolver, withoutTextLocals } from "../../../lib/contracts/stack/text-locals";
+import { textResolver } from "../../../lib/contracts/stack/text-locals";
 import { similarTemplates, stored } from "./stored";
 
 const LONG = "x".repeat(100);
@@ -53,15 +53,6 @@ test("a reader gets every template back", () => {
       expect(templates.map(textResolver(locals))).toEqual(originals);
     }),
   );
-});
-
-test("a reader resolves the locals of 0.4.0", () => {
-  const locals = {
-    mesos_text_0123456789ab: 'say "a"\n${""}b',
-    mesos_quoted_0123456789ab: '${"c\\n${local.mesos_text_0123456789ab}"}',
-    own: '${f("${local.mesos_quoted_0123456789ab}")}',
-  };
-  expect(withoutTextLocals({ locals })).toEqual({ locals: { own: '${f("c\\nsay \\"a\\"\\nb")}' } });
 });
 
 test("a reader resolves the program of a script in which a user's expression has a comment", () => {
