@@ -161,7 +161,7 @@ export interface JenkinsMesosOptions extends MachineOptions, DaemonProcessProps 
 
   /**
    * Files of plugins with their checksums, such as your own builds. Without `pluginNames`, the list must contain all dependencies and `mesos`,
-   * whose version determines how the cluster is configured.
+   * whose version determines how the cluster is configured. Jenkins 2.577 and later also need `bouncycastle-api` and `instance-identity`.
    *
    * A new machine installs these versions. Later versions that you install in Jenkins persist until the machine is replaced.
    *

@@ -208,8 +208,8 @@ const BAD: Array<[Partial<JenkinsMesosProps>, string]> = [
     { plugins: [plugin("mesos", "2.0")] },
     "the mesos plugin 2.0 requires plugins that are missing from `plugins`: configuration-as-code, metrics",
   ],
-  [{ plugins: [plugin("mesos", "0.17")] }, "credentials, metrics; add them"],
-  [{ plugins: [plugin("mesos", "0.16")] }, ": credentials; add them"],
+  [{ plugins: [plugin("mesos", "0.17")] }, "credentials, metrics, bouncycastle-api, instance-identity; add them"],
+  [{ plugins: [plugin("mesos", "0.16")] }, ": credentials, bouncycastle-api, instance-identity; add them"],
   [
     { plugins: pluginsFor("0.15.0") },
     "the mesos plugin 0.15.0 does not support Jenkins 2.580.2; use plugin 0.15.1 or later, or a Jenkins version before 2.102",

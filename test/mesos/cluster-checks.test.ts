@@ -9,6 +9,7 @@ import {
 } from "../../lib";
 import { LEAST, plugin } from "../jenkins/jenkinses";
 import { LIBRARY } from "../marathon/marathons";
+import { AGENT_PLUGINS } from "../support/agent-plugins";
 import { newNetwork, newStack, Synthesized, warnings } from "../support/cluster";
 import { withMasters } from "./clusters";
 
@@ -100,7 +101,7 @@ describe("ports of tasks", () => {
 });
 
 describe("attributes of Jenkins templates", () => {
-  const PLUGINS = [plugin("mesos", "1.0.0"), plugin("credentials", "1"), plugin("metrics", "1")];
+  const PLUGINS = [plugin("mesos", "1.0.0"), plugin("credentials", "1"), plugin("metrics", "1"), ...AGENT_PLUGINS];
   const errors = (pools: object[], templates: object[]): string => {
     const { stack, masters } = withMasters();
     const template = { agentTemplates: templates.map((attributes, index) => ({ label: `t${index}`, attributes })) };

@@ -71,41 +71,27 @@ export function isAtLeast(version: string, first: string): boolean {
 }
 
 export function resolvePlugins(path: string, plugins: readonly JenkinsPlugin[]): ResolvedPlugin[] {
-  const all = plugins.map(({ name = "", version = "", sha256, url }, index) => {
+  const resolved = plugins.map(({ name = "", version = "", sha256, url }, index) => {
     checkValue(path, { [`plugins[${index}].name`]: name }, NAME);
     checkValue(path, { [`plugins[${index}].version`]: version }, VERSION);
     const hpi = url ?? `${DOWNLOADS.jenkinsPlugins}/${name}/${version}/${name}.hpi`;
     return { name, version, ...checkDownload(path, `the plugin ${name}`, { url: hpi, sha256 }) };
   });
-  const resolved = withoutReplacedDefaults(all);
   checkUnique(path, "names of plugins", resolved, ({ name }) => name);
   return resolved;
-}
-
-/** Released programs add these plugins to `MESOS_2_0`, which did not have them. */
-function withoutReplacedDefaults(plugins: readonly ResolvedPlugin[]): ResolvedPlugin[] {
-  const replaced = FOR_INBOUND_AGENTS.map((name) => plugins.filter((plugin) => plugin.name === name))
-    .filter((namesakes) => namesakes.length > 1)
-    .map((namesakes) => namesakes.find(({ sha256 }) => pluginsForMesos.some((each) => each.sha256 === sha256)));
-  return plugins.filter((plugin) => !replaced.includes(plugin));
 }
 
 /** Returns the plugins of a Jenkins without `pluginNames`, whose list must be complete. */
 export function listedPlugins(path: string, jenkins: string, plugins = defaultPlugins(path, jenkins)): PluginSet {
   const mesos = mesosPlugin(path, "plugins", plugins.find(({ name }) => name === "mesos")?.version, jenkins);
-  const unlisted = dependenciesOf(mesos.version, jenkins).filter((name) => !plugins.some((plugin) => plugin.name === name));
-  // The lists of released programs lack the plugins for agents, so the library adds those.
-  const missing = unlisted.filter((name) => !FOR_INBOUND_AGENTS.includes(name));
+  const missing = dependenciesOf(mesos.version, jenkins).filter((name) => !plugins.some((plugin) => plugin.name === name));
   if (missing.length > 0) {
     throw new ConfigurationError(path, {
       what: `the mesos plugin ${mesos.version} requires plugins that are missing from \`plugins\`: ${missing.join(", ")}`,
       fix: `add them to \`pluginNames\`, synthesize, and run ${LOCK_PLUGINS}`,
     });
   }
-  return {
-    mesos,
-    installed: resolvePlugins(path, [...plugins, ...pluginsForMesos.filter(({ name }) => unlisted.includes(name))]),
-  };
+  return { mesos, installed: resolvePlugins(path, plugins) };
 }
 
 export function mesosPlugin(path: string, property: string, version: string | undefined, jenkins: string): MesosPlugin {

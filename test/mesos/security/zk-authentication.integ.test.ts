@@ -22,6 +22,7 @@ import { writeSecretFiles } from "../../fakes/secrets/write-secret-files";
 import { LEAST, plugin } from "../../jenkins/jenkinses";
 import { archive, LIBRARY } from "../../marathon/marathons";
 import { archive as metronome } from "../../metronome/metronomes";
+import { AGENT_PLUGINS } from "../../support/agent-plugins";
 import { newNetwork, newStack } from "../../support/cluster";
 import { describeUnless } from "../../support/describe-unless";
 import { missingSystemdReader, readBySystemd, sourcedByBash } from "../../support/formats/environment-file";
@@ -137,7 +138,7 @@ describeUnless(missingSystemdReader, "the ZooKeeper password", () => {
 
   test("is on Jenkins machines only if the plugin uses libmesos", () => {
     const old = cluster(({ stack, masters }) => {
-      const plugins = [plugin("mesos", "1.0.0"), plugin("credentials", "2.1.18"), plugin("metrics", "4.0.2.6")];
+      const plugins = [plugin("mesos", "1.0.0"), plugin("credentials", "2.1.18"), plugin("metrics", "4.0.2.6"), ...AGENT_PLUGINS];
       const nativeJavaLibrary = NativeJavaLibrary.file("/opt/mesos/libmesos.so");
       new JenkinsMesos(stack, "Jenkins", { masters, ...LEAST, plugins, nativeJavaLibrary });
     })("jenkins");

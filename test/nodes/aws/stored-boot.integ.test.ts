@@ -34,6 +34,7 @@ import {
 } from "../../../lib";
 import { LOADER_FOLDER } from "../../../lib/cloud-init/stored-boot";
 import { machineFiles } from "../../../lib/machine/machine-contents";
+import { AGENT_PLUGINS } from "../../support/agent-plugins";
 import { newNetwork, newStack, Synthesized, warnings } from "../../support/cluster";
 import { ReadConfig } from "../../support/formats/cloud-config";
 import { largeText } from "../../support/inputs/large-content";
@@ -73,7 +74,10 @@ function largestStack(isClosed: boolean) {
     ...(isClosed && {
       nativeJavaLibrary,
       tls: JenkinsTls.none(),
-      plugins: ["mesos", "credentials", "metrics"].map((name) => ({ name, version: "1.0.0", sha256: sha256(name) })),
+      plugins: [
+        ...["mesos", "credentials", "metrics"].map((name) => ({ name, version: "1.0.0", sha256: sha256(name) })),
+        ...AGENT_PLUGINS,
+      ],
     }),
     administrator: { password: Secret.fromParameter("/jenkins") },
     agentTemplates: [{ label: "java", cpus: 1, mem: Size.gibibytes(1) }],

@@ -22,6 +22,7 @@ import {
   TraefikDiscovery,
   ZooKeeperEnsemble,
 } from "../../../lib";
+import { AGENT_PLUGINS } from "../agent-plugins";
 import { Synthesized } from "../cluster";
 import { emptyStack, newHosts } from "../stacks/hosts";
 
@@ -68,7 +69,9 @@ class Cluster {
       nodes: this.host(4),
       administrator: { password: Secret.fromParameter("/jenkins/password") },
       agentTemplates: [{ label: "java" }],
-      ...(this.trusty ? { plugins, java: JavaRuntime.archive({ version: 21, ...download("java") }) } : props),
+      ...(this.trusty
+        ? { plugins: [...plugins, ...AGENT_PLUGINS], java: JavaRuntime.archive({ version: 21, ...download("java") }) }
+        : props),
     });
   }
 
