@@ -5,7 +5,6 @@ import { withoutEscapes } from "../../stacks/manifests";
 import { copiesOf, machinesProvider, metadataOf, providerOf, resourcesOf } from "../../stacks/resources";
 import { literal, Stack } from "../../stacks/stacks";
 import { mapConcurrently } from "../../subprocess/subprocess";
-import { INSTALL_AWS_CLI } from "./aws-cli-check";
 import { failed, fault, Finding, notTried, ok, Verdict, verdictOf, warning } from "./findings";
 import { Counted, ELASTIC_IPS, NETWORK_QUOTAS, NetworkQuota } from "./network-quotas";
 import { increaseCommand, Limit, limitOf, notRead } from "./service-quotas";
@@ -120,9 +119,7 @@ async function compare(quota: NetworkQuota, parts: readonly NetworkPart[]): Prom
     // One row is enough, for the fullest zone that gets new resources.
     const growing = usages.filter(({ missing, unnamed }) => missing + unnamed > 0);
     const [fullest] = (growing.length > 0 ? growing : usages).sort((a, b) => b.needed + b.others - a.needed - a.others);
-    const verdict = verdictFor(fullest, { limit, isDefault }, quota, aws);
-    const doubt = verdict.result === "failed" && fullest.needed <= limit ? await quota.doubt?.() : undefined;
-    return row(fullest.zone, doubt === undefined ? verdict : warning(`${verdict.detail}, but ${doubt}`, INSTALL_AWS_CLI));
+    return row(fullest.zone, verdictFor(fullest, { limit, isDefault }, quota, aws));
   } catch (error) {
     return row(undefined, notRead("not checked", error, quota.reads));
   }

@@ -1,7 +1,6 @@
 import { AwsCli } from "../../aws/aws-cli";
 import { metadataOf, Resource, resourcesOf } from "../../stacks/resources";
 import { literal, Stack } from "../../stacks/stacks";
-import { awsCliVersion, laterRelease } from "./aws-cli-check";
 import { QuotaId } from "./service-quotas";
 
 /** A planned or an existing resource that counts against a quota. */
@@ -25,12 +24,7 @@ export interface NetworkQuota extends QuotaId {
   /** The actions of EC2 that `existing` needs. */
   readonly reads: readonly string[];
   readonly existing: (aws: AwsCli) => Promise<Counted[]>;
-  /** Says why `existing` can include resources that do not count, if the AWS CLI is too old. */
-  readonly doubt?: () => Promise<string | undefined>;
 }
-
-/** The first minor releases after 7 March 2025, when EC2 added `ServiceManaged`. An older CLI drops that field. */
-const KNOWS_MANAGED_ADDRESSES = { 1: "1.39.0", 2: "2.25.0" };
 
 export const ELASTIC_IPS: NetworkQuota = {
   ...{ name: "Elastic IPs", service: "ec2", code: "L-0263D0A3", type: "aws_eip", reads: ["DescribeAddresses"] },
@@ -39,11 +33,6 @@ export const ELASTIC_IPS: NetworkQuota = {
   existing: async (aws) => {
     const all = await list(aws, ["ec2", "describe-addresses"], "Addresses", ["PublicIpv4Pool", "ServiceManaged"]);
     return all.filter(({ values: [pool, manager] }) => isOfAmazon(pool) && manager === null);
-  },
-  doubt: async () => {
-    const version = await awsCliVersion();
-    const isOld = version !== undefined && laterRelease(version, KNOWS_MANAGED_ADDRESSES) !== undefined;
-    return isOld ? `the AWS CLI ${version} may include the addresses of load balancers, which do not count` : undefined;
   },
 };
 

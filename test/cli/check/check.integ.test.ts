@@ -65,7 +65,7 @@ describeUnless(missingForVendors(), "check", () => {
     const { status, stdout } = await project.run("check");
     expect(stdout.split("\n").map((line) => line.split(/ {2,}/))).toEqual([
       ["Result", "Kind", "Name", "Details"],
-      ["ok", "tool", "AWS CLI", "2.9.19"],
+      ["ok", "tool", "AWS CLI", "2.25.0"],
       ["ok", "account", "mesos", "account 123456789012, eu-west-1"],
       ["ok", "key", KEY_URL, `${key.fingerprint} is pinned, and is not revoked`],
       ["ok", "index", INDEX, `signed by ${key.fingerprint}`],

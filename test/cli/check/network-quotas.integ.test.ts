@@ -66,20 +66,6 @@ test.each<[string, unknown[], RegExp]>([
   expect(lines.filter((line) => line.includes("Elastic IPs in"))).toEqual([expect.stringMatching(expected)]);
 });
 
-test.each([
-  ["2.9.19", 1, /^warning .* others use 3, .*, but the AWS CLI 2.9.19 may include the addresses of load balancers.*; install/],
-  ["1.38.0", 1, /^warning /],
-  ["2.25.0", 1, /^failed /],
-  ["2.9.19", 2, /^failed .* the stacks need 6/],
-])("judges foreign addresses with the AWS CLI %s and %d networks", async (version, networks, expected) => {
-  const stacks = networks === 1 ? { a: cluster } : { a: cluster, b: cluster };
-  const lines = await check(stacks as Record<string, typeof cluster>, {
-    "describe-addresses": foreign(3),
-    "--version": [`aws-cli/${version}`],
-  });
-  expect(lines.filter((line) => line.includes("Elastic IPs in"))).toEqual([expect.stringMatching(expected)]);
-});
-
 test("counts the account's own VPCs and internet gateways, and the NAT gateways of each zone", async () => {
   const owned = [...Array<unknown>(5).fill([null, "1"]), ["shared", "2"]];
   const gateways = ["available", "available", "available", "pending", "deleting", "deleted", "failed"];

@@ -102,10 +102,10 @@ describe("check", () => {
   }
 
   test.each([
-    ["aws-cli/1.20.14 Python/2.7.18", "failed tool AWS CLI: must be 1.20.15 or later, got 1.20.14; install"],
+    ["aws-cli/1.38.38 Python/2.7.18", "failed tool AWS CLI: must be 1.39.0 or later, got 1.38.38; install"],
     ["aws-cli/1.100.0 Python/3.9.2", "ok tool AWS CLI: 1.100.0"],
-    ["aws-cli/2.2.47 Python/3.8.8", "failed tool AWS CLI: must be 2.3.0 or later, got 2.2.47; install"],
-    ["aws-cli/2.3.0 Python/3.8.8", "ok tool AWS CLI: 2.3.0"],
+    ["aws-cli/2.9.19 Python/3.8.8", "failed tool AWS CLI: must be 2.25.0 or later, got 2.9.19; install"],
+    ["aws-cli/2.25.0 Python/3.8.8", "ok tool AWS CLI: 2.25.0"],
     ["ImportError", "warning tool AWS CLI: `aws --version` prints no version; install"],
   ])("judges the AWS CLI that prints %s", async (text, expected) => {
     fakeAws(`--version) echo '${text}' >&2`);

@@ -32,4 +32,11 @@ describeUnless(missingForVendors(), "the early check of a MesosCluster", () => {
     expect(faults).toContain("- zone apps.example.com: the zone Z0123456789ABC does not exist");
     expect(faults).toContain("- quota Elastic IPs in eu-west-1: the stacks need 3, and the quota is 2");
   });
+
+  test("names an old AWS CLI instead of the quota of Elastic IPs, which it cannot count", async () => {
+    aws(`*L-0263D0A3*) echo '{"Quota": {"Value": 2}}'`, "--version) echo aws-cli/2.9.19");
+    const output = await step({}, { PATH: pathWith("node", "aws") });
+    expect(output).toMatch(/^continues[^]*AWS CLI: must be 2\.25\.0 or later, got 2\.9\.19/);
+    expect(output).not.toContain("Elastic IPs");
+  });
 });

@@ -16,7 +16,7 @@ const ROOT = join(__dirname, "../../..");
 /** An AWS CLI for an empty account. */
 const EMPTY_ACCOUNT = `#!/bin/sh
 case "$*" in
-  --version) echo "aws-cli/2.9.19 Python/3.11.2" ;;
+  --version) echo "aws-cli/2.25.0 Python/3.11.2" ;;
   *describe-instances* | *describe-addresses* | *describe-vpcs* | *-gateways*) echo '[]' ;;
   *describe-instance-types*) echo '[["t3.medium", 2]]' ;;
   *get-service-quota*) echo '{"Quota": {"Value": 64.0}}' ;;

@@ -7,6 +7,7 @@ import { awsOf } from "../../../aws/account";
 import { lockFileOf, manifestsOf } from "../../../stacks/manifests";
 import { readStackIn, Stack } from "../../../stacks/stacks";
 import { withValues } from "../../../stacks/step-values";
+import { checkAwsCli } from "../aws-cli-check";
 import { notTried, Row } from "../findings";
 import { unmirrored } from "../mirror-checks";
 import { checkElasticIps } from "../network-checks";
@@ -56,7 +57,7 @@ export async function earlyCheck({ stack, recordId, laterStacks, values }: Early
     ofSoftware.then((each) => each.flat()),
     ...located.flatMap((part) => [checkStoredSecrets(part), checkObjects(part), checkZones(part.stack, part.aws, part.location)]),
     ...sharing,
-    checkElasticIps(located),
+    addressesOf(located),
     quotasOf(located),
     // Users can deploy one of these stacks without the others.
     ...parts.slice(own.length).map((part) => quotasOf([part])),
@@ -90,6 +91,13 @@ async function checkSoftware(checks: SoftwareChecks, stack: Stack, all: readonly
       ];
     });
   return (await Promise.all(rows)).flat();
+}
+
+/** An AWS CLI that is too old counts too many addresses, so it is reported instead of their quota. */
+async function addressesOf(parts: readonly Located[]): Promise<Row[]> {
+  const rows = await checkElasticIps(parts);
+  const tool = rows.some(({ result }) => result === "failed") ? await checkAwsCli() : undefined;
+  return tool?.result === "failed" ? [{ kind: "tool", name: "AWS CLI", ...tool }] : rows;
 }
 
 function quotasOf(parts: readonly Located[]): Promise<Row[]> {
