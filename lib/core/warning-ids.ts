@@ -1,6 +1,6 @@
 import { ErrorDetails } from "./errors";
 
-/** One ID for each kind of warning. Users' programs contain them, so never rename or remove one, even if its warning is gone. */
+/** One ID for each kind of warning. Users' programs contain them, so never rename one. */
 export const WARNING_IDS = [
   "acls-allow-containers",
   "acls-deny-nested-containers",
@@ -30,7 +30,6 @@ export const WARNING_IDS = [
   "database-without-volume",
   "dcos-address",
   "default-name-too-long",
-  "dependency-starts-wrong-job",
   "dependency-without-connection",
   "different-aws-credentials",
   "discontinued-repository",
@@ -195,7 +194,6 @@ export const WARNING_IDS = [
   "unused-volume",
   "unverified-host-keys",
   "update-blocked-by-port",
-  "user-data-full",
   "volumes-on-scaling-pool",
   "volumes-without-backups",
   "wide-operator-cidrs",

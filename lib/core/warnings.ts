@@ -38,7 +38,10 @@ export class Warnings {
       throw new ConfigurationError(scope.node.path || "App", {
         what: "id must be the ID of a warning of this library",
         got: id,
-        fix: similar === undefined ? 'use the text after "ack:" at the end of the warning' : `did you mean ${similar}?`,
+        fix:
+          similar === undefined
+            ? 'use the text after "ack:" at the end of the warning, or remove this call if the warning is gone'
+            : `did you mean ${similar}?`,
       });
     }
     AppMessages.of(scope).acknowledge(scope, id);

@@ -43,5 +43,7 @@ test("rejects an unknown ID", () => {
   expect(() => Warnings.of(a).acknowledge("singleVoter")).toThrow(
     '[test/A] id must be the ID of a warning of this library, got "singleVoter"; did you mean single-voter?',
   );
-  expect(() => Warnings.of(app).acknowledge("*")).toThrow(/^\[App\] .*; use the text after "ack:" at the end of the warning$/);
+  expect(() => Warnings.of(app).acknowledge("*")).toThrow(
+    /^\[App\] .*; use the text after "ack:" at the end of the warning, or remove this call if the warning is gone$/,
+  );
 });

@@ -1,4 +1,4 @@
-import { MetronomeConstraint, MetronomeJob, Warnings } from "../../../lib";
+import { MetronomeConstraint, MetronomeJob } from "../../../lib";
 import { resolveJob } from "../../../lib/metronome/jobs/job-model";
 import { warnings } from "../../support/cluster";
 import { job } from "./jobs";
@@ -55,9 +55,8 @@ test("only warns after the last year of a schedule, so that its stack can still 
   );
 });
 
-test("does not warn about dependencies, and still accepts the acknowledgement of that warning", () => {
+test("does not warn about dependencies", () => {
   const { stack, metronome, job: first } = job(JOB);
   new MetronomeJob(stack, "Second", { metronome, id: "second", cmd: "run-it", dependencies: [first] });
   expect(warnings(stack).join()).not.toContain("dependenc");
-  expect(() => Warnings.of(stack).acknowledge("dependency-starts-wrong-job")).not.toThrow();
 });
