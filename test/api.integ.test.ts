@@ -1,4 +1,5 @@
 import { spawnSync } from "node:child_process";
+import { createHash } from "node:crypto";
 import { copyFileSync, existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { gunzipSync } from "node:zlib";
@@ -119,14 +120,20 @@ test("classes of the providers do not leak", () => {
   expect(JSON.stringify(types)).not.toMatch(/@cdktf\/provider-/);
 });
 
-test("programs for the API of commit 970b0099 still compile", () => {
+test("programs for the API of the newest release still compile, unless the changelog names the change", () => {
+  const assembly = readFileSync(join(__dirname, "released/api.jsii.gz"));
   // Below the project, jsii-diff finds the assemblies of dependencies.
-  const released = filledOnce("released-api", (folder) => {
+  const released = filledOnce(`released-api-${createHash("sha256").update(assembly).digest("hex").slice(0, 12)}`, (folder) => {
     copyFileSync(join(ROOT, "package.json"), join(folder, "package.json"));
-    writeFileSync(join(folder, ".jsii"), gunzipSync(readFileSync(join(__dirname, "released/api.jsii.gz"))));
+    writeFileSync(join(folder, ".jsii"), gunzipSync(assembly));
   });
   const command = join(ROOT, "node_modules/.bin/jsii-diff");
   const { status, stdout, stderr } = spawnSync(command, ["--error-on", "all", released, ROOT], { encoding: "utf8" });
   const breaks = `${stdout}${stderr}`.split("\n").filter((line) => line.startsWith("err "));
-  expect({ status, breaks }).toEqual({ status: 0, breaks: [] });
+  const [, newestChanges] = readFileSync(join(ROOT, "CHANGELOG.md"), "utf8").split(/^## /m);
+  const code = newestChanges.match(/`[^`]+`/g) ?? [];
+  const named = new Set(code.flatMap((text) => text.split(/\W+/)));
+  // A line reads "err  - METHOD mesos-constructs.Type.member: has been removed".
+  const unnamed = breaks.filter((line) => !named.has(/(\w+)(?:\.<initializer>)?: /.exec(line)?.[1] ?? line));
+  expect({ status, unnamed }).toEqual({ status: breaks.length === 0 ? 0 : 1, unnamed: [] });
 });
