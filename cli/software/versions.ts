@@ -1,3 +1,5 @@
+import minimatch from "minimatch";
+
 /** Orders two versions like `Array.sort()`. */
 export type Comparison = (a: string, b: string) => number;
 
@@ -19,10 +21,7 @@ export const compareRpm: Comparison = (a, b) => {
 
 /** Whether a version matches a shell pattern, as apt and yum use them. */
 export function matchesPattern(pattern: string, text: string): boolean {
-  const source = pattern.replace(/\[!?[^\]]+\]|[^\w]/g, (piece) =>
-    piece.length > 1 ? piece.replace("[!", "[^") : ({ "*": ".*", "?": "." }[piece] ?? `\\${piece}`),
-  );
-  return new RegExp(`^${source}$`).test(text);
+  return minimatch(text, pattern);
 }
 
 /** yum's patterns omit the epoch. */
