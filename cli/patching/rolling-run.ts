@@ -67,8 +67,7 @@ export class RollingRun {
     const batches = batchesOf(health, machines, leadsOf);
     const inStep = health.machines.filter((machine) => operation.isResumed && operation.obligations.isInStep(machine));
     checkSteps(health, batches, impactOn, [...resumed, ...inStep]);
-    const isDrained = (machine: ClusterMachine) =>
-      operation.obligations.drained.has(machine.fqdn);
+    const isDrained = (machine: ClusterMachine) => operation.obligations.drained.has(machine.fqdn);
     const plan = [
       ...operationNotes,
       ...(resumed.length > 0 ? [`An earlier run has ${state} ${namesOf(resumed)}. This run checks and finishes that.`] : []),

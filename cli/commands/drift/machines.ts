@@ -93,7 +93,8 @@ async function ask(machine: ClusterMachine, deployed: DeployedMachine, shown: re
 async function compareMachine({ cluster }: ClusterHealth, machine: ClusterMachine, deployed: DeployedMachine): Promise<Compared> {
   const first = await ask(machine, deployed, []);
   const { edited = [] } = first;
-  const { differences: found, added } = edited.length === 0 || deployed.isSensitive ? first : await ask(machine, deployed, edited);
+  const { differences: found, added } =
+    edited.length === 0 || deployed.isSensitive ? first : await ask(machine, deployed, edited);
   const replace = `run ${cluster.command(`replace ${machine.hostname}`, machine.nodes.stack)}`;
   const renew = machine.nodes.kind === "hosts" ? "copy it from a different machine" : replace;
   const lacksContent = ({ kind, name }: Difference) =>

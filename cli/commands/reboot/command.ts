@@ -68,12 +68,7 @@ async function rebootMachines(
   const machines = [...found.keys()];
   const updates = upgrade ? await findUpdates(machines) : new Map<ClusterMachine, Updates>();
 
-  const run = new RollingRun(
-    operation,
-    health,
-    found,
-    rebootAction(upgrade, operation.markId),
-  );
+  const run = new RollingRun(operation, health, found, rebootAction(upgrade, operation.markId));
 
   const reasonFor = (machine: ClusterMachine): string | undefined => {
     const count = updates.get(machine)?.count ?? 0;

@@ -53,7 +53,7 @@ export interface JobDefinition {
   readonly keepsSchedule?: boolean;
 }
 
-/** Terraform stores the input of a removal in its state, so programs must accept that of every earlier version. */
+/** Terraform stores the input of a removal in its state, so a new field must be optional. */
 export interface RemovalInput extends FrameworkClientInput {
   /** Whether the definition stays in the framework. */
   readonly retain?: boolean;

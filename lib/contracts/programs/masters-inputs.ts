@@ -101,7 +101,7 @@ export type NamedSetting =
   | ({ readonly kind: "quota" } & QuotaSetting)
   | ({ readonly kind: "reservation" } & ReservationSetting);
 
-/** Terraform stores it in its state, so the program must accept that of every earlier version. */
+/** Terraform stores it in its state, so a new field must be optional. */
 export type SettingRemovalInput = ChangeInput &
   (
     | ({ readonly kind: "weight" } & Pick<WeightSetting, "role">)
@@ -179,7 +179,7 @@ export interface PoolNames {
   readonly domain: string;
 }
 
-/** The drain of agents that leave the stack. Terraform stores it in its state, so programs must accept that of every earlier version. */
+/** The drain of agents that leave the stack. Terraform stores it in its state, so a new field must be optional. */
 export interface BatchedDrain extends ChangeInput, DrainOptions {
   /** @default a tenth of the agents */
   readonly batchSize?: number;

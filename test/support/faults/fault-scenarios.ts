@@ -159,8 +159,7 @@ class Scenario {
   private async complete(first: Ended, checkEnd: (knowsFirstRun: boolean) => void, fault: string): Promise<void> {
     const { cluster, variant, conditions, violations } = this;
     // After its update steps have failed or finished, the command takes the same names as a new request, and says so.
-    const knowsFirstRun =
-      first.status === 0 || !first.stderr.includes("naming a machine replaces it again");
+    const knowsFirstRun = first.status === 0 || !first.stderr.includes("naming a machine replaces it again");
     let last = first;
     if (first.status !== 0) {
       violations.push(...violationsAfterFailure(cluster, first.stderr, variant.drained));

@@ -50,7 +50,7 @@ const DRAINING = ["", ".enable_unhealthy_connection_termination", ".unhealthy_dr
 export const NETWORK: Judgements = {
   ...separate("aws_vpc", "aws_vpc_ipv4_cidr_block_association", "aws_vpc_dhcp_options", "aws_subnet", "aws_route_table"),
   ...separate("aws_internet_gateway", "aws_eip"),
-  // Version 6 of the provider computes these attributes, which older states lack.
+  // Version 6 of the provider computes these attributes, which a state from version 5 lacks.
   aws_nat_gateway: {
     create: always,
     update: each(

@@ -150,7 +150,7 @@ function ofSentence(
 }
 
 const NOT_RECORDED: Consequence = {
-  text: say`An earlier version of the library has not recorded what restarts its services, so each of them can restart.`,
+  text: say`The state does not record what restarts its services, so each of them can restart.`,
   risk: "unknown",
 };
 
