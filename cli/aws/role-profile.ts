@@ -1,7 +1,8 @@
-import { existsSync, readFileSync } from "node:fs";
+import { existsSync } from "node:fs";
 import { homedir } from "node:os";
 import { join } from "node:path";
 import { shellQuote } from "../../lib/machine/files/formats";
+import { readSavedText } from "../saved-file";
 
 export const ROLE_PROFILE = "mesos-constructs-session";
 
@@ -35,6 +36,6 @@ export function writeRoleProfile(assumeRole: readonly string[], file: (content: 
 
 function defaultSettings(): string[] {
   const path = process.env.AWS_CONFIG_FILE ?? join(homedir(), ".aws", "config");
-  const sections = existsSync(path) ? readFileSync(path, "utf8").split(/^(?=\[)/m) : [];
+  const sections = existsSync(path) ? readSavedText(path).split(/^(?=\[)/m) : [];
   return sections.find((section) => /^\[(profile )?default\]/.test(section))?.match(CONNECTION_SETTINGS) ?? [];
 }

@@ -1,8 +1,7 @@
-import { existsSync, readFileSync } from "node:fs";
 import { Command } from "commander";
 import { IS_REHEARSAL, isForeignOutput } from "../../lib/core/rehearsal";
 import { Failure } from "../failure";
-import { parseJson } from "../parse-json";
+import { readSavedJson } from "../saved-file";
 import { DEFAULT_OUTPUT, foreignOutput } from "../stacks/stacks";
 
 /** The options of `cdktn deploy` whose values could be mistaken for stacks. */
@@ -65,7 +64,7 @@ export function folderArgs({ output }: Options): string[] {
 
 /** The synthesis reports an invalid file. */
 function configuredOutput(): string | undefined {
-  return existsSync("cdktf.json") ? parseJson<{ output?: string }>(readFileSync("cdktf.json", "utf8"))?.output : undefined;
+  return readSavedJson<{ output?: string }>("cdktf.json")?.output;
 }
 
 /** Only the app and the folder of `local run` have stacks for the emulated AWS. */

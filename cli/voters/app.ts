@@ -1,10 +1,9 @@
-import { existsSync, readFileSync } from "node:fs";
 import { basename } from "node:path";
 import { isDeepStrictEqual } from "node:util";
 import { Stages, STAGES_CONTEXT } from "../../lib/contracts/voters/stages";
 import { resourcesIn, State } from "../cluster/state";
 import { Failure } from "../failure";
-import { parseJson } from "../parse-json";
+import { readSavedJson } from "../saved-file";
 import { manifestsOf } from "../stacks/manifests";
 import { readStacks, Stack, StackOptions } from "../stacks/stacks";
 import { tryProcess } from "../subprocess/subprocess";
@@ -26,9 +25,7 @@ export class App {
   private readonly configuration: { readonly app: string; readonly context?: object };
 
   public constructor(public readonly options: StackOptions) {
-    const json = parseJson<App["configuration"] | null>(
-      existsSync("cdktf.json") ? readFileSync("cdktf.json", "utf8").trim() : "",
-    );
+    const json = readSavedJson<App["configuration"] | null>("cdktf.json");
     if (typeof json?.app !== "string") {
       throw new Failure("cdktf.json must exist, and be JSON with an app", "run the command in the folder of your project");
     }

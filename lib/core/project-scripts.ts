@@ -1,4 +1,5 @@
 import { readFileSync } from "fs";
+import { decodeText } from "./decode-text";
 
 /** The command that synthesizes and deploys an app. */
 export type Cdk = "cdktn" | "cdktf";
@@ -35,7 +36,7 @@ export function cdkWords(action: CdkAction, args: readonly string[]): string[] {
 
 function currentScripts(): Partial<Record<CdkAction, string>> {
   try {
-    return JSON.parse(readFileSync("package.json", "utf8")).scripts ?? {};
+    return JSON.parse(decodeText(readFileSync("package.json"))).scripts ?? {};
   } catch {
     // Projects in other languages need no package.json.
     return {};

@@ -1,8 +1,9 @@
+import { decodeText } from "../core/decode-text";
 import { ConfigurationError } from "../core/errors";
 import { SigningKey } from "../machine/machine-fragment";
 import { Vendor } from "../machine/software/vendors";
 import { checkValue } from "../settings/check-value";
-import { readBinaryFile, readTextFile } from "../settings/user-file";
+import { readBinaryFile } from "../settings/user-file";
 import { literal, text } from "../settings/value-types";
 import { armor, isBinaryPublicKey } from "./binary-key";
 
@@ -58,21 +59,16 @@ export class RepositoryKey {
   /**
    * A key in a file on the computer that synthesizes the stack.
    *
-   * @param path path of a file with the public key: binary (.gpg), or ASCII-armored in UTF-8 or UTF-16
+   * @param path path of a file with the public key: binary (.gpg), or ASCII-armored in UTF-8, or in UTF-16 with a byte order mark
    */
   public static fromFile(path: string): RepositoryKey {
     const bytes = readBinaryFile("RepositoryKey", path);
-    // Text around the key can have any encoding, so only UTF-16 is decoded strictly.
-    const isUtf16 = bytes.includes(Buffer.from("BEGIN PGP", "utf16le"));
-    const content = isBinaryPublicKey(bytes)
-      ? armor(bytes)
-      : isUtf16
-        ? readTextFile("RepositoryKey", path)
-        : new TextDecoder().decode(bytes);
+    // Text around the key can have any encoding.
+    const content = isBinaryPublicKey(bytes) ? armor(bytes) : decodeText(bytes);
     if (!ARMORED_KEY.accepts(content)) {
       // The file can be a secret key, so the error does not show it.
       throw new ConfigurationError("RepositoryKey", {
-        what: `key must be a complete public OpenPGP key, armored or binary, but ${path} is something else`,
+        what: `key must be a complete public OpenPGP key, binary or armored in UTF-8 or in UTF-16 with a byte order mark, but ${path} is something else`,
         fix: "use the output of `gpg --export`",
       });
     }

@@ -1,10 +1,11 @@
 import { closeSync, openSync, readSync } from "node:fs";
 import { resolve } from "node:path";
 import { isDeepStrictEqual } from "node:util";
-import { Node, ParseError, parseTree, printParseErrorCode } from "#jsonc-parser";
+// Bundlers cannot follow the package's main file, so `imports` in package.json gives them its ES modules.
+import { JSONVisitor, Node, parseTree, printParseErrorCode, visit } from "#jsonc-parser";
+import { decodeText } from "../core/decode-text";
 import { ConfigurationError } from "../core/errors";
 import { hasToken } from "../core/tokens";
-// Bundlers cannot follow the package's main file, so `imports` in package.json gives them its ES modules.
 
 const READ_ERRORS: Readonly<Record<string, string>> = { ENOENT: "it does not exist", EISDIR: "it is a directory" };
 
@@ -67,45 +68,52 @@ function readStart(path: string, file: string, limit: number): Buffer {
   }
 }
 
-/** Reads text in UTF-8 or UTF-16. The result has Unix line ends and no byte-order mark. */
-export function readTextFile(path: string, file: string, mebibytes = MAX_MEBIBYTES): string {
-  const bytes = readBinaryFile(path, file, mebibytes);
-  const text = new TextDecoder(encodingOf(bytes))
-    .decode(bytes)
-    .replace(/^\uFEFF+/, "")
-    .replace(/\r+\n|\r/g, "\n");
-  const invalid = text.search(/[\0\uFFFD]/);
-  if (invalid >= 0) {
-    throw new ConfigurationError(path, {
-      what: `${file}, line ${lineAt(text, invalid)}: the text is neither UTF-8 nor UTF-16`,
-      fix: "save the file as UTF-8",
-    });
+/** Characters that show a wrong encoding or joined files. UTF-16 without a byte order mark decodes to text with NUL. */
+const FAULTS = [
+  { pattern: /\0/, cause: "the file is binary, UTF-32, or UTF-16 without a byte order mark", fix: "save it as UTF-8" },
+  { pattern: /^\uFEFF/m, cause: "the line starts with a stray byte order mark (U+FEFF)", fix: "remove this invisible character" },
+];
+
+function readText(path: string, file: string, mebibytes: number): string {
+  const text = decodeText(readBinaryFile(path, file, mebibytes));
+  for (const { pattern, cause, fix } of FAULTS) {
+    const offset = text.search(pattern);
+    if (offset >= 0) {
+      throw new ConfigurationError(path, { what: `${file}, line ${lineAt(text, offset)}: ${cause}`, fix });
+    }
   }
   return text;
 }
 
-/** Configuration files start with a byte-order mark or an ASCII character, which has a zero byte in UTF-16. */
-function encodingOf([first, second]: Buffer): string {
-  return first === 0xff || second === 0 ? "utf-16le" : first === 0xfe || first === 0 ? "utf-16be" : "utf-8";
+/** Reads text in UTF-8, or in UTF-16 with a byte order mark. The result has Unix line ends. */
+export function readTextFile(path: string, file: string): string {
+  const text = readText(path, file, MAX_MEBIBYTES);
+  checkDecoded(path, file, text);
+  return text;
+}
+
+/** Reads a file with one setting on each line. Its comments can have any encoding, so pass the settings to `checkDecoded()`. */
+export function readSettingsFile(path: string, file: string): string {
+  return readText(path, file, MAX_MEBIBYTES_OF_LINES);
+}
+
+/**
+ * Refuses text that comes from invalid bytes.
+ *
+ * @param firstLine the line of the file on which the text starts
+ */
+export function checkDecoded(path: string, file: string, text: string, firstLine = 1): void {
+  const offset = text.indexOf("\uFFFD");
+  if (offset >= 0) {
+    throw new ConfigurationError(path, {
+      what: `${file}, line ${firstLine - 1 + lineAt(text, offset)}: the text is neither UTF-8 nor UTF-16`,
+      fix: "save the file as UTF-8",
+    });
+  }
 }
 
 function lineAt(text: string, offset: number): number {
-  let line = 1;
-  for (let at = text.indexOf("\n"); at >= 0 && at < offset; at = text.indexOf("\n", at + 1)) {
-    line++;
-  }
-  return line;
-}
-
-/** Reads a file with one setting on each line. Returns the matches of a global pattern, each with its file and line. */
-export function readLines(path: string, file: string, pattern: RegExp): Array<{ where: string; match: RegExpMatchArray }> {
-  const text = readTextFile(path, file, MAX_MEBIBYTES_OF_LINES);
-  let [line, start] = [1, 0];
-  return Array.from(text.matchAll(pattern), (match) => {
-    line += lineAt(text.slice(start, match.index), Infinity) - 1;
-    start = match.index;
-    return { where: `${file}, line ${line}`, match };
-  });
+  return text.slice(0, offset).split("\n").length;
 }
 
 /** Adds the file to the errors of values such as `MesosResources`, which know no construct. */
@@ -121,6 +129,8 @@ export function inFile<T>(path: string, read: () => T): T {
 export function readJsonFile(path: string, file: string): unknown {
   return parseJson(path, file, readTextFile(path, file));
 }
+
+const JSON_OPTIONS = { allowTrailingComma: true };
 
 const FIXES: Readonly<Record<string, string>> = {
   InvalidSymbol: "put keys and text in straight double quotes, and replace the placeholders of templates",
@@ -140,17 +150,19 @@ const TEXT_FIELDS = /^(env|environment|labels|argv|parameters|constraints)$/i;
 export function parseJson(path: string, file: string, text: string, generatedFix?: string): unknown {
   const errorAt = (offset: number, cause: string, fix: string) =>
     new ConfigurationError(path, { what: `${file}, line ${lineAt(text, offset)}: ${cause}`, fix: generatedFix ?? fix });
-  const tooDeep = firstTooDeep(text);
-  if (tooDeep !== undefined) {
-    throw errorAt(tooDeep, `JSON must nest at most ${MAX_DEPTH} lists and objects`, "check that it is the right file");
-  }
-  const errors: ParseError[] = [];
-  const root = parseTree(text, errors, { allowTrailingComma: true });
-  if (root === undefined || errors.length > 0) {
-    const code = printParseErrorCode(errors[0].error);
+  const checkDepth: JSONVisitor["onArrayBegin"] = (offset, _length, _line, _column, parents) => {
+    if (parents().length >= MAX_DEPTH) {
+      throw errorAt(offset, `JSON must nest at most ${MAX_DEPTH} lists and objects`, "check that it is the right file");
+    }
+  };
+  const onError: JSONVisitor["onError"] = (error, offset) => {
+    const code = printParseErrorCode(error);
     const cause = code.replace(/\B[A-Z]/g, " $&").toLowerCase();
-    throw errorAt(errors[0].offset, `invalid JSON (${cause})`, FIXES[code] ?? "correct this line or the previous one");
-  }
+    throw errorAt(offset, `invalid JSON (${cause})`, FIXES[code] ?? "correct this line or the previous one");
+  };
+  // This pass stops at the first fault, before a tree could overflow the stack or fill the memory.
+  visit(text, { onArrayBegin: checkDepth, onObjectBegin: checkDepth, onError }, JSON_OPTIONS);
+  // The package's `getNodeValue()` would drop the digits of numbers, and silently use the last of two equal keys.
   const valueOf = ({ type, value, offset, length, children = [] }: Node, isText = false): unknown => {
     if (type === "number" && isText) {
       return text.slice(offset, offset + length);
@@ -172,27 +184,5 @@ export function parseJson(path: string, file: string, text: string, generatedFix
     }
     return Object.fromEntries(entries);
   };
-  return valueOf(root);
-}
-
-/** Returns the offset of the first bracket that nests too deep. The parser would overflow the stack, or first fill the memory. */
-function firstTooDeep(text: string): number | undefined {
-  const closers: string[] = [];
-  const after = (end: string, from: number) =>
-    text.includes(end, from) ? text.indexOf(end, from) + end.length - 1 : text.length;
-  for (let at = 0; at < text.length; at++) {
-    const character = text[at];
-    if (character === '"') {
-      for (at++; at < text.length && text[at] !== '"' && text[at] !== "\n"; at++) {
-        at += text[at] === "\\" ? 1 : 0;
-      }
-    } else if (character === "/" && (text[at + 1] === "/" || text[at + 1] === "*")) {
-      at = after(text[at + 1] === "/" ? "\n" : "*/", at + 2);
-    } else if ((character === "[" || character === "{") && closers.push(character === "[" ? "]" : "}") > MAX_DEPTH) {
-      return at;
-    } else if (character === closers[closers.length - 1]) {
-      closers.pop();
-    }
-  }
-  return undefined;
+  return valueOf(parseTree(text, [], JSON_OPTIONS) as Node);
 }

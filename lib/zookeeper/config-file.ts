@@ -1,11 +1,12 @@
 import { Construct } from "constructs";
+import { Properties, PropertyNode } from "properties-file/parser";
 import { Duration } from "../core/duration";
 import { ConfigurationError } from "../core/errors";
 import { addOrigin, mentionOf } from "../core/file-origins";
 import { warn } from "../core/warnings";
 import { toBaseUnit } from "../settings/amounts";
 import { checkValue } from "../settings/check-value";
-import { inFile, readLines } from "../settings/user-file";
+import { checkDecoded, inFile, readSettingsFile } from "../settings/user-file";
 import { text } from "../settings/value-types";
 import catalogue from "./catalogue.json";
 import type { ZooKeeperEnsembleProps } from "./zookeeper-ensemble";
@@ -38,9 +39,6 @@ const RAISED_TO: Readonly<Record<string, number | undefined>> = {
   snapCount: 2,
 };
 
-/** A line of Java properties that is not a comment, with its continuation lines. */
-const ENTRY = /^[^\S\n]*([^\s#!][^\s=:]*)[ \t]*[=:]?((?:\\[^]|.)*)/gm;
-
 /** Converts `configFile` to typed properties, so its values go through the same checks. */
 export function withConfigFile(scope: Construct, props: ZooKeeperEnsembleProps): ZooKeeperEnsembleProps {
   const { configFile } = props;
@@ -48,18 +46,24 @@ export function withConfigFile(scope: Construct, props: ZooKeeperEnsembleProps):
     return props;
   }
   const values: Record<string, unknown> = {};
-  for (const { where, match } of readLines(scope.node.path, configFile, ENTRY)) {
-    const [, key, given] = match;
+  for (const { key, value: given, startingLineNumber } of readProperties(scope.node.path, configFile)) {
+    checkDecoded(scope.node.path, configFile, key, startingLineNumber);
+    const where = `${configFile}, line ${startingLineNumber}`;
     const path = `${scope.node.path}: ${where}`;
     const unused = (reason: string) =>
       warn(scope, "unused-file-setting", `${where}: ${key} is not used, because ${reason}; remove the line`);
     const setting = SETTINGS.find(({ name }) => name.toLowerCase() === key.toLowerCase());
     if (setting === undefined) {
       unused(REASONS.find(([keys]) => keys.test(key))?.[1] ?? "only `extraConfig` passes on keys without a property");
+    } else if (setting.name !== key) {
+      throw new ConfigurationError(path, {
+        what: `ZooKeeper ignores ${key}, because its keys are case-sensitive`,
+        fix: `write ${setting.name}, or remove the line`,
+      });
     } else if (props[setting.property as keyof typeof props] !== undefined) {
       unused(`the property ${setting.property} is set`);
     } else {
-      const value = parseValue(path, setting, given);
+      const value = parseValue(path, setting, given.trim());
       if (String(values[setting.property] ?? value) !== String(value)) {
         throw new ConfigurationError(path, { what: `${key} is repeated with a different value`, fix: "remove one of the lines" });
       }
@@ -70,20 +74,30 @@ export function withConfigFile(scope: Construct, props: ZooKeeperEnsembleProps):
   return { ...props, ...values };
 }
 
-function parseValue(path: string, { name, type, unit }: Setting, given: string): unknown {
-  const value = given
-    .replace(/\\\n[ \t]*|\s#.*/g, "")
-    .trim()
-    .replace(/^(["'])(.*)\1$/, "$2");
+function readProperties(path: string, file: string): PropertyNode[] {
+  const content = readSettingsFile(path, file);
+  try {
+    return new Properties(content).getProperties();
+  } catch {
+    // The package's only error quotes the text, which can be a password.
+    throw new ConfigurationError(path, {
+      what: `${file}: \\u must be followed by four hexadecimal digits`,
+      fix: "write a backslash as \\\\",
+    });
+  }
+}
+
+function parseValue(path: string, { name, type, unit }: Setting, value: string): unknown {
   if (type === "list") {
-    return value.match(/[^\s,]+/g) ?? [];
+    return value.split(/\s*,\s*/).filter((item) => item !== "");
   }
   if (name === "maxSessionTimeout" && value === "-1") {
     // ZooKeeper's word for the default.
     return undefined;
   }
   const least = RAISED_TO[name];
-  checkValue(path, { [name]: value }, text(least === undefined ? /^\d+$/ : /^-?\d+$/, "a whole number without a unit", "2000"));
+  const digits = least === undefined ? /^\+?\d+$/ : /^[+-]?\d+$/;
+  checkValue(path, { [name]: value }, text(digits, "a whole number without a unit, quotes, or a comment", "2000"));
   const amount = Math.max(Number(value), least ?? 0);
   return unit === undefined ? amount : inFile(path, () => Duration.milliseconds(amount * toBaseUnit(`1${unit}`)));
 }

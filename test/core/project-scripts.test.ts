@@ -16,6 +16,11 @@ test.each(["cdktn", "cdktf"] as const)("messages name the scripts of a new proje
   ]);
 });
 
+test("messages name the scripts of a package.json with a byte order mark", () => {
+  const content = `\uFEFF${JSON.stringify({ scripts: cdkScripts("cdktn") })}`;
+  expect(adviceAmong({ "package.json": content })).toContain("npm run synth");
+});
+
 test.each([undefined, "cdktf deploy '*' --auto-approve"])("messages name the installed command if the script is %s", (deploy) => {
   expect(adviceAmong(withScripts({ ...cdkScripts("cdktf"), deploy }))).toContain(
     "npx cdktf deploy prod --terraform-parallelism=20",

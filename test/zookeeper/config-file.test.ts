@@ -5,8 +5,9 @@ import { ensemble } from "./zoo-cfg";
 test("a file gives the result of the typed properties", () => {
   const lines = [
     "\uFEFF! a",
-    ' TICKTIME = "3000"',
-    "clientPort: 2182 # b",
+    " tick\\u0054ime = +3000 ",
+    "# A comment does not continue: \\",
+    "clientPort: 2182",
     "autopurge.purgeInterval 2",
     "4lw.commands.whitelist=srvr,\\",
     "  stat",
@@ -31,6 +32,11 @@ test("a property takes precedence, with a warning", () => {
 test.each([
   ["\ntickTime=2s", "line 2] tickTime must be a whole number without a unit"],
   ["tickTime=1\ntickTime=2", "line 2] tickTime is repeated"],
+  ["ticktime=3000", "line 1] ZooKeeper ignores ticktime, because its keys are case-sensitive; write tickTime"],
+  ['tickTime="3000"', "line 1] tickTime must be a whole number without a unit, quotes, or a comment"],
+  ["tickTime=3000 # ms", "line 1] tickTime must be a whole number without a unit, quotes, or a comment"],
+  ["4lw.commands.whitelist=srvr stat", "4lw.commands.whitelist must be a four-letter command"],
+  ["dataDir=C:\\users", "zoo.cfg: \\u must be followed by four hexadecimal digits; write a backslash as \\\\"],
   ["initLimit=0", "initLimit must be a whole number from 1"],
 ])("rejects %j", (content, message) => {
   expect(() => ensemble({ configFile: savedFile("zoo.cfg", content) })).toThrow(message);

@@ -3,6 +3,7 @@ import { cpSync, existsSync, readdirSync, readFileSync, statSync, writeFileSync 
 import { join } from "node:path";
 import { PROGRAMS } from "../../../lib/bundler/program";
 import { Failure } from "../../failure";
+import { readSavedText } from "../../saved-file";
 import { tryProcess, withFolder } from "../../subprocess/subprocess";
 import { withReminders } from "../../terminal/progress";
 import { Engine, lastLines } from "./engine";
@@ -59,7 +60,7 @@ export function machineImage(engine: Engine, base: string, packages: readonly st
 /** The tag has a digest of the sources, so only a change builds an image again. */
 async function build(engine: Engine, kind: string, base: string, files: string[], options: string[] = []): Promise<string> {
   const extra = new Set([process.env.SSL_CERT_FILE, process.env.NODE_EXTRA_CA_CERTS]);
-  const authorities = [...extra].map((file) => (file && existsSync(file) ? `${readFileSync(file, "utf8")}\n` : "")).join("");
+  const authorities = [...extra].map((file) => (file && existsSync(file) ? `${readSavedText(file)}\n` : "")).join("");
   const sources = files.map((path) => readFileSync(join(EMULATOR, path)));
   const image = `${IMAGES}:${kind}-${digestOf(base, authorities, ...options, ...sources)}`;
   if (!(await exists(engine, image))) {

@@ -12,6 +12,7 @@ import { terraformProgram } from "../../cluster/terraform";
 import { Failure } from "../../failure";
 import { LOCAL } from "../../launcher";
 import { parseJson } from "../../parse-json";
+import { readSavedJson } from "../../saved-file";
 import { DEFAULT_OUTPUT } from "../../stacks/stacks";
 import { startFailure } from "../../subprocess/subprocess";
 import { digestOf, EMULATOR } from "./images";
@@ -106,7 +107,7 @@ export class Workspace {
   /** The project's `cdktf.json`. */
   public get configuration(): { readonly app: string; readonly context?: object } {
     const file = join(this.project, "cdktf.json");
-    const json = parseJson<{ app: string } | null>(fs.existsSync(file) ? fs.readFileSync(file, "utf8").trim() : "");
+    const json = readSavedJson<{ app: string } | null>(file);
     if (typeof json?.app !== "string") {
       throw new Failure(`${file} must exist, and be JSON with an app`, "run the command in the folder of your project");
     }

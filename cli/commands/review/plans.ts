@@ -1,5 +1,6 @@
 import { readFileSync, statSync } from "node:fs";
 import { basename, resolve } from "node:path";
+import { decodeText } from "../../../lib/core/decode-text";
 import { PlanJson } from "../../cluster/plan";
 import { MAX_ERROR_LENGTH, Terraform } from "../../cluster/terraform";
 import { Failure } from "../../failure";
@@ -117,7 +118,7 @@ export async function reviewFile(file: string, options: StackOptions, names: rea
   const content = readFileSync(file);
   // Terraform's own format is a ZIP archive.
   if (content.toString("latin1", 0, 2) !== "PK") {
-    return reviewOf(names[0] ?? basename(file), checked(parseJson(content.toString()), file), onlyStack(options, names));
+    return reviewOf(names[0] ?? basename(file), checked(parseJson(decodeText(content)), file), onlyStack(options, names));
   }
   const stacks = synthesizedStacks(options, names);
   if (stacks.length > 1) {

@@ -1,7 +1,7 @@
 import { existsSync, readdirSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { ConfigurationError } from "../../core/errors";
-import { readLines, readTextFile } from "../../settings/user-file";
+import { checkDecoded, readSettingsFile, readTextFile } from "../../settings/user-file";
 
 /** A flag or variable in a user's file. */
 export interface SavedFlag {
@@ -43,12 +43,24 @@ function namesIn(directory: string): string[] {
     .sort();
 }
 
-/** An assignment, whose value can span lines in quotes, or any other line that is not a comment. */
+/** An assignment, whose value can span lines in quotes, or any other line except a comment and `export NAME`. */
 const STATEMENT =
-  /^[ \t]*(?:(?:export\s+)?(\w+)[ \t]*=(?:[ \t]*'([^']*)'|[ \t]*"((?:\\[^]|[^"\\])*)"|(.*?))(?:[ \t]+(?:#.*)?)?|[^# \t\n].*)$/gm;
+  /^[ \t]*(?:(?:export[ \t]+)?(\w+)[ \t]*=(?:[ \t]*'([^']*)'|[ \t]*"((?:\\[^]|[^"\\])*)"|(.*?));?(?:[ \t]+(?:#.*)?)?|(?!export[ \t][\w \t]*$)[^# \t\n].*)$/gm;
 
+/** Unquoted text that a shell changes: an escape, a further assignment, an operator, a list, a home folder, or quotes outside of JSON. */
+const SHELL_SYNTAX = /\\|[\s;]\w+=|\s[&|<>]|^\(|(^|:)~|^(?!\s*[{[]).*["']/;
+
+/**
+ * A shell or systemd's `EnvironmentFile` reads these files. Only systemd accepts `cpus:2;mem:512` without quotes, as DC/OS writes it, so
+ * a parser of shell scripts would refuse real files.
+ */
 function readVariables(path: string, file: string): SavedFlag[] {
-  return readLines(path, file, STATEMENT).map(({ where, match: { 1: name, 2: single, 3: double, 4: bare = "" } }) => {
+  const content = readSettingsFile(path, file);
+  let [line, start] = [1, 0];
+  return Array.from(content.matchAll(STATEMENT), ({ 1: name, 2: single, 3: double, 4: bare = "", index }) => {
+    line += content.slice(start, index).split("\n").length - 1;
+    start = index;
+    const where = `${file}, line ${line}`;
     if (name === undefined) {
       throw new ConfigurationError(`${path}: ${where}`, {
         what: "the line must have the form NAME=value",
@@ -56,7 +68,8 @@ function readVariables(path: string, file: string): SavedFlag[] {
       });
     }
     const text = single ?? double?.replace(/\\(?:(["\\$`])|\n)/g, "$1") ?? bare;
-    const needsShell = /[$`]/.test(double?.replace(/\\./g, "") ?? bare) || /\\|\s\w+=|^(?!\s*[{[]).*["']/.test(bare);
+    checkDecoded(path, file, text, line);
+    const needsShell = /[$`]/.test(double?.replace(/\\./g, "") ?? bare) || SHELL_SYNTAX.test(bare);
     return { where, name, text: needsShell || text.includes("{{") ? undefined : text.trim(), isVariable: true };
   });
 }

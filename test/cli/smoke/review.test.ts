@@ -28,6 +28,13 @@ test("review fails for a loss only with --fail-on-loss, and always for a refused
   expect(await review("five voters")).toMatchObject({ status: 1, stdout: expect.stringContaining("reconfigure") });
 });
 
+test("review reads a plan that PowerShell has saved as UTF-16", async () => {
+  const expected = await review("a smaller pool");
+  const text = `\uFEFF${JSON.stringify(recordedPlan("a smaller pool"))}\r\n`;
+  writeFileSync(join(project.folder, "plan.json"), Buffer.from(text, "utf16le"));
+  expect(await project.run("review", "--plan", "plan.json")).toMatchObject({ status: 0, stdout: expected.stdout });
+});
+
 test.each([
   [{ format_version: "1.0", values: {} }, "plan.json is not a plan"],
   [{ format_version: "2.0", planned_values: {} }, "must be 1.x, got 2.0"],

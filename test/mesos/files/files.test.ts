@@ -183,6 +183,20 @@ describe("a CNI network from a file", () => {
   });
 });
 
-test.each(['A=rack:"r1"', "export A=/opt MESOS_PORT=5055"])("does not guess how a shell reads %s", (line) => {
-  expect(readFlagFiles("test", savedFile("variables", line))).toMatchObject([{ name: "A", text: undefined }]);
+test.each([
+  ["A=1;", "1"],
+  ['A="1"; # b', "1"],
+  ["A=1\nexport A", "1"],
+  ["A=a#b", "a#b"],
+  ['A="a\\nb\\\nc"', "a\\nbc"],
+  ["A=cpus:2;mem:512", "cpus:2;mem:512"],
+])("reads the variable in %j", (content, text) => {
+  expect(readFlagFiles("test", savedFile("variables", content))).toMatchObject([{ name: "A", text }]);
 });
+
+test.each(['A=rack:"r1"', "export A=/opt MESOS_PORT=5055", "A=1;B=2", "A=1 && B", "A=(a b)", "A=~/logs"])(
+  "does not guess how a shell reads %s",
+  (line) => {
+    expect(readFlagFiles("test", savedFile("variables", line))).toMatchObject([{ name: "A", text: undefined }]);
+  },
+);

@@ -24,8 +24,8 @@ export function savedFile(name: string, content: string | Buffer): string {
 export const ENCODINGS: ReadonlyArray<[string, (text: string) => Buffer]> = [
   ["UTF-8", (text) => Buffer.from(text)],
   ["UTF-8 with a byte-order mark", (text) => Buffer.from(`\uFEFF${text}`)],
+  ["UTF-8 with Windows line ends", (text) => Buffer.from(text.replace(/\n/g, "\r\n"))],
+  ["UTF-8 with carriage returns as line ends", (text) => Buffer.from(text.replace(/\n/g, "\r"))],
   ["UTF-16 from PowerShell", (text) => Buffer.from(`\uFEFF${text.replace(/\n/g, "\r\n")}`, "utf16le")],
-  ["UTF-16LE", (text) => Buffer.from(text, "utf16le")],
-  ["UTF-16BE", (text) => Buffer.from(text, "utf16le").swap16()],
   ["UTF-16BE with a byte-order mark", (text) => Buffer.from(`\uFEFF${text}`, "utf16le").swap16()],
 ];

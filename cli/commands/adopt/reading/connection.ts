@@ -1,10 +1,10 @@
-import { readFileSync } from "node:fs";
 import { homedir } from "node:os";
 import { setTimeout as sleep } from "node:timers/promises";
 import { pythonProgram } from "../../../../lib/bundler/program";
 import { asRoot, EXEC_AS_ROOT } from "../../../cluster/as-root";
 import { getOrCreate } from "../../../collections";
 import { Failure } from "../../../failure";
+import { readSavedText } from "../../../saved-file";
 import { outputOf, ProcessResult, TimedOut, tryProcess } from "../../../subprocess/subprocess";
 import { printable } from "../../../terminal/escape";
 import { SshLogin } from "../inventory";
@@ -133,7 +133,7 @@ export class Connections {
     const configuration = [
       "BatchMode yes",
       `StrictHostKeyChecking ${acceptNewHostKeys ? "accept-new" : "yes"}`,
-      sshConfig === undefined ? "Include ~/.ssh/config\nInclude /etc/ssh/ssh_config" : readFileSync(sshConfig, "utf8"),
+      sshConfig === undefined ? "Include ~/.ssh/config\nInclude /etc/ssh/ssh_config" : readSavedText(sshConfig),
     ].join("\n");
     const args = ["-T", ...SETTINGS.flatMap((setting) => ["-o", setting]), ...destination, command];
     for (let count = 1; ; count++) {
