@@ -363,7 +363,7 @@ export class MachineSet {
       this.aws.allowSecrets(secrets, this.props.pool);
       // One pattern, because the objects of Jenkins' plugins alone would fill the policy.
       const mirrored = this.lock !== undefined && requirementsOf(this.software).length > 0 ? [`${this.lock.location}/*`] : [];
-      this.aws.instanceProfile.allowObjects("s3:GetObject", [...this.s3Urls, ...this.aws.storedUrls, ...mirrored]);
+      this.aws.instanceProfile.allowObjects("s3:GetObject", [...this.s3Urls, ...mirrored]);
       this.aws.instanceProfile.addPermissions(permissions);
     }
   }

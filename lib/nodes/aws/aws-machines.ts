@@ -13,6 +13,7 @@ import { networkContextOf } from "../../network/network-context";
 import { Connections } from "../../network/security-groups/connections";
 import { DeletionProtection } from "../../record/deletion-protection";
 import { RemoteTarget } from "../../remote/management-host";
+import { beforeSynthesis } from "../../terraform/before-synthesis";
 import { followNetwork } from "../../terraform/aws-provider";
 import { checkTags } from "../../terraform/tags";
 import { insideNetwork } from "../defaults/outbound-settings";
@@ -46,6 +47,7 @@ export class AwsMachines {
   public readonly machines: MachineResources[] = [];
 
   private readonly overflow: Overflow;
+  private readonly requestFit: () => void;
   private template?: Booted;
   private defaultHopLimit = 1;
 
@@ -62,6 +64,7 @@ export class AwsMachines {
     this.instanceProfile = new InstanceProfile(nodes, spec.options);
     this.outbound = insideNetwork(spec.outbound, networkContextOf(network));
     this.overflow = new Overflow(nodes, spec.options);
+    this.requestFit = beforeSynthesis(nodes, () => this.fit());
     this.imageId = spec.image._imageId(nodes, spec.rootVolumeGibibytes);
     this.volumes = new MachineVolumes(nodes, this);
     checkSystemsManagerAgent(nodes, spec, () =>
@@ -135,18 +138,19 @@ export class AwsMachines {
     }
   }
 
-  /** Moves what does not fit into the user data to S3. Call it after every change of the machines. */
+  /** Lets synthesis move what does not fit into the user data to S3. Call it after every change of the machines. */
   public fitUserData(userFiles: readonly MachineFile[] = []): void {
-    this.overflow.fit(this.booted, this.template !== undefined, userFiles);
+    this.overflow.addUserFiles(userFiles);
+    this.requestFit();
+  }
+
+  private fit(): void {
+    this.overflow.fit(this.booted, this.template !== undefined);
+    this.instanceProfile.allowObjects("s3:GetObject", this.overflow.readableUrls);
   }
 
   private get booted(): readonly Booted[] {
     return this.template === undefined ? this.machines : [this.template];
-  }
-
-  /** Patterns of the objects that the machines must be able to read. */
-  public get storedUrls(): string[] {
-    return this.overflow.readableUrls;
   }
 
   public checkSecretFiles(secrets: readonly SecretReference[]): void {

@@ -44,9 +44,12 @@ export class Overflow {
     return this.store?.readableUrls ?? [];
   }
 
-  /** @param userFiles the files that the user has added since the last call. They are the same on all machines */
-  public fit(machines: readonly Booted[], forTemplate: boolean, userFiles: readonly MachineFile[]): void {
+  /** Takes files of the user that are the same on all machines. */
+  public addUserFiles(userFiles: readonly MachineFile[]): void {
     userFiles.filter(({ path }) => !NEEDED_EARLY.test(path)).forEach((file) => this.userFiles.set(file.path, file));
+  }
+
+  public fit(machines: readonly Booted[], forTemplate: boolean): void {
     const isTooLarge = () => machines.some(({ userData }) => !userData.fits);
     const store = () => (this.store ??= this.createStore(machines[0], forTemplate));
     if (this.storedFiles === undefined && this.userFiles.size > 0 && isTooLarge()) {

@@ -26,7 +26,7 @@ interface Measured {
   readonly excess?: number;
 }
 
-/** Every change of a machine needs the size of its complete cloud-config, but only synthesis needs the rest. */
+/** One revision of a machine. The optional parts are created on first use. */
 interface Rendered {
   readonly revision: number;
   readonly complete: Measured;

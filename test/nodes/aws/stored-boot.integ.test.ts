@@ -211,6 +211,7 @@ test("machines without components can have more certificates than fit", () => {
 
 test("an update downloads nothing, so it needs no new permission; the user's own role gets a warning", () => {
   const stack = masterWith(600, { access: MachineAccess.systemsManager(), instanceProfileName: "own" });
+  stack.prepareStack();
   const { _machines } = stack.node.findChild("Nodes") as NodeGroup;
   const [builder] = _machines.builders;
   expect(builder.script({ stored: builder.storedFiles }).text).not.toContain("downloading the stored files");
