@@ -33,7 +33,8 @@ export function projectOf(
   checkHosts: ProjectTools["checkHosts"] = () => Promise.resolve([]),
 ): Promise<Project> {
   const trial = (script: string) => Promise.resolve(new Function("cdktf", "library", script)(cdktf, library));
-  return projectFiles(inventory, dangers, {
+  // The command runs outside of Jest's context, whose objects have different prototypes.
+  return projectFiles(structuredClone(inventory), dangers, {
     library: libraryPackage,
     withTrial: (files, action) => amongFiles(files, () => action(trial)),
     checkHosts,

@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from "node:util";
 import { isPlainObject } from "../../../../../lib/core/plain-object";
 import { DefinitionCatalogue } from "../../../../../lib/workloads/definitions/definition-catalogue";
 import { KEEP_VALUE } from "../../../../../lib/workloads/definitions/kept-values";
@@ -28,7 +29,8 @@ export function withoutDefaults(definition: JsonObject, catalogue: DefinitionCat
     const inner = isPlainObject(rule) ? (rule as JsonObject) : undefined;
     const isKept = ALWAYS.test(field) || (hasOwnStrategies && STRATEGIES.test(field));
     if (inner === undefined ? !field.startsWith("schedules") || !(typeof value === "object") : "=" in inner) {
-      const isDefault = isSame(value, inner?.["="] ?? rule) || (LEGACY.includes(field) && isSame(value, []));
+      const isDefault =
+        isDeepStrictEqual(value, inner?.["="] ?? rule) || (LEGACY.includes(field) && isDeepStrictEqual(value, []));
       return isDefault && !isKept ? undefined : value;
     }
 
@@ -58,20 +60,15 @@ export function withoutDefaults(definition: JsonObject, catalogue: DefinitionCat
     "",
     catalogue.comparison(version) as Json,
   ) as JsonObject;
-  const isUsualExecutor = json.containers !== undefined && isSame(executorResources, { cpus: 0.1, mem: 32 });
+  const isUsualExecutor = json.containers !== undefined && isDeepStrictEqual(executorResources, { cpus: 0.1, mem: 32 });
   return {
     id,
     ...json,
     executorResources: isUsualExecutor ? undefined : executorResources,
-    // Old versions report these fields in their old form too.
+    // Old versions of Marathon report these fields in their old form too.
     ports: json.portDefinitions || json.ipAddress ? undefined : ports,
     uris: json.fetch ? undefined : uris,
   };
-}
-
-function isSame(a: unknown, b: unknown): boolean {
-  const sorted = (_: string, value: unknown) => (isPlainObject(value) ? Object.fromEntries(Object.entries(value).sort()) : value);
-  return JSON.stringify(a, sorted) === JSON.stringify(b, sorted);
 }
 
 /** Replaces each text that cannot be in the project with the marker that keeps its running value. Returns their places too. */
