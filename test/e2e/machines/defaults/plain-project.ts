@@ -85,7 +85,8 @@ export class PlainProject {
       [EARLY_CHECK_VARIABLE]: this.hasEarlyCheck ? undefined : "off",
       JSII_NODE: undefined,
     };
-    const words = [join(PROJECT, "node_modules/.bin/cdktf"), ...args, "--no-color"];
+    // The providers come from a mirror, and cdktf would ask the registry for their checksums.
+    const words = [join(PROJECT, "node_modules/.bin/cdktf"), ...args, "--skip-provider-lock", "--no-color"];
     const child = spawn(nodeProgram(README_NODE), words, { cwd: this.folder, env, stdio: ["ignore", "pipe", "pipe"] });
     const [[status], ...outputs] = await Promise.all([once(child, "exit"), text(child.stdout), text(child.stderr)]);
     return { status, output: stripVTControlCharacters(outputs.join("")).replaceAll("\r", "") };
