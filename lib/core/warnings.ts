@@ -9,6 +9,9 @@ import { Warning, WARNING_IDS, WarningId } from "./warning-ids";
 export const WARNING = "@cdktf/warn";
 const ACKNOWLEDGED = "mesos-constructs:acknowledged";
 
+/** Only the form is checked, so that a warning can be deleted. A misspelled ID leaves its warning visible. */
+const ID_FORM = /^[a-z0-9]+(-[a-z0-9]+)+$/;
+
 /**
  * Hides warnings of this library that you have read and accept, like `acknowledgeWarning()` of the AWS CDK.
  *
@@ -27,21 +30,18 @@ export class Warnings {
   private constructor(private readonly scope: IConstruct) {}
 
   /**
-   * Hides all warnings with an ID, whether they arise before or after this call. An ID that the library does not have is an error.
+   * Hides all warnings with an ID, whether they arise before or after this call. An ID without a warning has no effect.
    *
    * @param id the text after `ack:` in the warning, such as `single-voter`
    */
   public acknowledge(id: string): void {
     const { scope } = this;
-    if (!WARNING_IDS.some((known) => known === id)) {
+    if (!ID_FORM.test(id)) {
       const similar = suggest(id, WARNING_IDS);
       throw new ConfigurationError(scope.node.path || "App", {
         what: "id must be the ID of a warning of this library",
         got: id,
-        fix:
-          similar === undefined
-            ? 'use the text after "ack:" at the end of the warning, or remove this call if the warning is gone'
-            : `did you mean ${similar}?`,
+        fix: similar === undefined ? 'use the text after "ack:" at the end of the warning' : `did you mean ${similar}?`,
       });
     }
     AppMessages.of(scope).acknowledge(scope, id);

@@ -18,7 +18,6 @@ const machineDefaults = { access: mesos.MachineAccess.ssh({ strictHostKeyCheckin
 
 describe("addApplication()", () => {
   const { stack, cluster } = newCluster({ machineDefaults, traefik: { tcpPorts: [5432] } });
-  mesos.Warnings.of(stack).acknowledge("unverified-host-keys");
   cluster.addApplication("WebShop", { image: "shop:1", port: 8080, healthCheckPath: "/health" });
   cluster.addApplication("Worker", { image: "worker:1" });
   cluster.addApplication("Db", { image: "db:1", port: 5432, routes: [{ tcpPort: 5432 }], container: { volumes: VOLUMES } });

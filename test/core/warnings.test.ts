@@ -3,6 +3,7 @@ import { join } from "node:path";
 import { TerraformStack, Testing } from "cdktf";
 import { Construct } from "constructs";
 import { NodeGroup, Warnings, ZooKeeperEnsemble } from "../../lib";
+import { WARNING_IDS } from "../../lib/core/warning-ids";
 import { warn } from "../../lib/core/warnings";
 import { newNetwork, newStack, warnings } from "../support/cluster";
 
@@ -38,12 +39,22 @@ test("cdktf gets the ID of each warning, and no acknowledged warning of a constr
   expect(printed("single-voter", "nothing-to-back-up")).toEqual([]);
 });
 
-test("rejects an unknown ID", () => {
+test("accepts an ID without a warning, and hides no other warning for it", () => {
+  const { stack, a } = tree();
+  ["user-data-full", "open-cluster", "single-voters"].forEach((id) => Warnings.of(a).acknowledge(id));
+  warn(a, "single-voter", "one voter");
+  expect(warnings(stack)).toEqual(["test/A: one voter"]);
+});
+
+test("accepts the ID of every warning", () => {
+  const { a } = tree();
+  expect(() => WARNING_IDS.forEach((id) => Warnings.of(a).acknowledge(id))).not.toThrow();
+});
+
+test("rejects a text that is no ID", () => {
   const { app, a } = tree();
   expect(() => Warnings.of(a).acknowledge("singleVoter")).toThrow(
     '[test/A] id must be the ID of a warning of this library, got "singleVoter"; did you mean single-voter?',
   );
-  expect(() => Warnings.of(app).acknowledge("*")).toThrow(
-    /^\[App\] .*; use the text after "ack:" at the end of the warning, or remove this call if the warning is gone$/,
-  );
+  expect(() => Warnings.of(app).acknowledge("*")).toThrow(/^\[App\] .*; use the text after "ack:" at the end of the warning$/);
 });

@@ -1,4 +1,4 @@
-import { MachineContent, MachineContentProps, MesosAgentPoolProps, Warnings } from "../../../lib";
+import { MachineContent, MachineContentProps, MesosAgentPoolProps } from "../../../lib";
 import { findings, platform } from "../../marathon/volumes/platform";
 
 const VOLUMES = { isolators: ["filesystem/linux", "docker/volume"], image: undefined };
@@ -15,7 +15,6 @@ function warningsOf(
   content: Partial<MachineContentProps> = { packages: [{ name: "iperf" }] },
 ) {
   const { stack, agents } = platform(pool);
-  Warnings.of(stack).acknowledge("machines-without-access");
   new MachineContent(stack, "Content", { nodes: agents.nodes, before: [agents], ...content });
   return findings(agents).warnings;
 }
