@@ -8,8 +8,6 @@ from typing import Dict, List, Optional, Tuple
 
 from programs.api.aliases import Json
 from programs.api.definitions.comparison import format_value, normalize, without_empty
-from programs.api.releases.deployment_status import Progress, definition_in, log_addresses, statuses
-from programs.api.frameworks.marathon_client import MarathonResource
 from programs.api.definitions.marathon_comparison import (
     UNORDERED_LISTS,
     autoscaled_counts,
@@ -19,14 +17,16 @@ from programs.api.definitions.marathon_comparison import (
     rules_of,
     wanted_definition,
 )
+from programs.api.frameworks.marathon_client import MarathonResource
 from programs.api.frameworks.marathon_counts import restarts_pod
 from programs.api.frameworks.marathon_leader import Leader
-from programs.api.volumes.marathon_volumes import dropped_owners, require_consent
+from programs.api.frameworks.step import Step, log, read_input
+from programs.api.releases.deployment_status import Progress, definition_in, log_addresses, statuses
 from programs.api.releases.kept_instances import replace_kept_instances
 from programs.api.releases.other_releases import OtherReleases
 from programs.api.releases.release_command import run_release_command
 from programs.api.releases.rollback import roll_back, working_version
-from programs.api.frameworks.step import Step, log, read_input
+from programs.api.volumes.marathon_volumes import dropped_owners, require_consent
 from programs.shared.marathon_health import Blame, instance_counts, watch_seconds
 from programs.shared.owners import is_one_off
 

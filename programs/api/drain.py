@@ -13,6 +13,7 @@ import functools
 import time
 from typing import Dict, List, Optional, Set
 
+from programs.api.aliases import Change, Json
 from programs.api.draining.absent_agents import AbsentAgents
 from programs.api.draining.agents import (
     Registration,
@@ -23,19 +24,18 @@ from programs.api.draining.agents import (
     list_agents,
     send_drain,
 )
-from programs.api.aliases import Change, Json
-from programs.api.masters.claiming_client import ClaimingClient
 from programs.api.draining.ended_tasks import can_differ, last_updates, record_update, rejects_tokens, restart_reasons
 from programs.api.draining.held_agents import begin_update, confirm_drains
 from programs.api.draining.job_runs import JobGrace, JobsRunning, job_runs, wait_for_jobs
-from programs.api.masters.mesos_client import RetryableError, agent_address, listing, used_resources
 from programs.api.draining.new_ids import new_id_reason
 from programs.api.draining.paused_agents import PausedAgents
-from programs.api.masters.reconcile import one_request, reconcile
 from programs.api.draining.recovery import Recovering, admit, check_recovery, forget_accepted, wait_for_applications
-from programs.api.masters.schedule import UPDATE_MARK, format_time, read_windows, schedule_lock, window_start, write_windows
 from programs.api.draining.shortfalls import Shortfall  # noqa: F401
 from programs.api.frameworks.step import read_input
+from programs.api.masters.claiming_client import ClaimingClient
+from programs.api.masters.mesos_client import RetryableError, agent_address, listing, used_resources
+from programs.api.masters.reconcile import one_request, reconcile
+from programs.api.masters.schedule import UPDATE_MARK, format_time, read_windows, schedule_lock, window_start, write_windows
 from programs.shared.operator_drains import is_held
 
 

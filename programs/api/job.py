@@ -2,8 +2,8 @@
 
 from typing import List, Tuple
 
-from programs.api.frameworks.framework_client import FrameworkClient, Unavailable
 from programs.api.definitions.job_comparison import job_requests, schedules_of
+from programs.api.frameworks.framework_client import FrameworkClient, Unavailable
 from programs.api.frameworks.job_writer import writing_jobs
 from programs.api.frameworks.metronome_client import read_job
 from programs.api.frameworks.step import Step, log, read_input

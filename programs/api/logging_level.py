@@ -7,8 +7,8 @@ afterwards.
 import time
 from typing import List
 
-from programs.api.masters.mesos_client import MesosClient, RetryableError, announce
 from programs.api.frameworks.step import read_input
+from programs.api.masters.mesos_client import MesosClient, RetryableError, announce
 
 TOGGLE = "/logging/toggle"
 

@@ -7,6 +7,7 @@ import socket
 from typing import Any, Dict, Iterable, List, Optional, Set, Tuple
 
 from programs.api.aliases import Change, Json
+from programs.api.frameworks.step import read_input
 from programs.api.masters.mesos_client import MesosClient, RetryableError, agent_address, format_number, used_resources
 from programs.api.masters.reconcile import one_request, reconcile
 from programs.api.masters.schedule import (
@@ -18,7 +19,6 @@ from programs.api.masters.schedule import (
     window_start,
     write_windows,
 )
-from programs.api.frameworks.step import read_input
 
 Key = Tuple[str, str]
 Span = Tuple[int, Any]

@@ -4,10 +4,10 @@ import sys
 from typing import List
 
 from programs.api.aliases import Json
+from programs.api.frameworks.step import read_input
 from programs.api.masters.mesos_client import ApiError, MesosClient, format_number
 from programs.api.masters.reconcile import reconcile
 from programs.api.masters.setting_change import SettingChange, changes_to
-from programs.api.frameworks.step import read_input
 
 if sys.version_info[0] >= 3:
     from urllib.parse import quote

@@ -5,12 +5,12 @@ The command runs it before the drains, and afterwards for those that Mesos confi
 
 import time
 
-from programs.api.draining.agents import agents_named
 from programs.api.aliases import Json
+from programs.api.draining.agents import agents_named
 from programs.api.draining.held_agents import confirmation_of, forget_held
+from programs.api.frameworks.step import read_input
 from programs.api.masters.mesos_client import ApiError, MesosClient, RetryableError
 from programs.api.records import locked_record
-from programs.api.frameworks.step import read_input
 from programs.shared.operator_drains import held_record_path, is_held
 
 

@@ -14,12 +14,12 @@ import sys
 import time
 from typing import List, Set
 
-from programs.api.draining.agents import Registration, agents_named, drain_state
 from programs.api.aliases import Json
+from programs.api.draining.agents import Registration, agents_named, drain_state
+from programs.api.frameworks.step import read_input
 from programs.api.masters.claiming_client import ClaimingClient
 from programs.api.masters.mesos_client import agent_address, announce, listing, used_resources
 from programs.api.shrink import ADVICE, drain_in_batches, pool_hostnames, registered_agents
-from programs.api.frameworks.step import read_input
 from programs.api.volumes.volume_losses import VolumeGuard
 from programs.shared.reminders import pause
 

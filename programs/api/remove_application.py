@@ -14,10 +14,10 @@ from typing import List, Optional, Set, Tuple
 
 from programs.api.aliases import Json
 from programs.api.consent import argument_values
-from programs.api.frameworks.marathon_client import MarathonResource, wait_until_done
 from programs.api.definitions.marathon_comparison import groups_of
-from programs.api.volumes.marathon_volumes import require_consent, volume_owners, without_consent
+from programs.api.frameworks.marathon_client import MarathonResource, wait_until_done
 from programs.api.frameworks.step import Step, log, read_input
+from programs.api.volumes.marathon_volumes import require_consent, volume_owners, without_consent
 
 # A kind and an ID.
 Part = Tuple[str, str]

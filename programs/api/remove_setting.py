@@ -5,12 +5,12 @@ An adopted cluster keeps its quotas and weights. A destroy must leave them, and 
 
 import sys
 
+from programs.api.frameworks.step import log, read_input
 from programs.api.maintenance import set_maintenance
 from programs.api.masters.mesos_client import MesosClient
 from programs.api.quota import set_quota
 from programs.api.reservation import set_reservation
 from programs.api.role_weight import set_weight
-from programs.api.frameworks.step import log, read_input
 
 
 def main():

@@ -11,12 +11,12 @@ gone.
 import sys
 from typing import List
 
-from programs.api.draining.agents import Registration, list_agents
 from programs.api.aliases import Json
-from programs.api.masters.claiming_client import ClaimingClient
-from programs.api.masters.mesos_client import agent_address, used_resources
+from programs.api.draining.agents import Registration, list_agents
 from programs.api.draining.recovery import Recovering, admit, check_recovery, wait_for_applications
 from programs.api.frameworks.step import read_input
+from programs.api.masters.claiming_client import ClaimingClient
+from programs.api.masters.mesos_client import agent_address, used_resources
 
 
 class Renewal(object):

@@ -7,11 +7,11 @@ import json
 from typing import Any, Dict, List, Optional, Tuple
 
 from programs.api.aliases import Json
+from programs.api.frameworks.step import read_input
 from programs.api.masters.amounts import DISK, amount_of, build_resource, format_amount, resource_key, sum_resources, thousandths
 from programs.api.masters.mesos_client import MesosClient, RetryableError, agent_address, announce
 from programs.api.masters.reconcile import SEE_LOG, reconcile
 from programs.api.masters.setting_change import SettingChange, changes_to
-from programs.api.frameworks.step import read_input
 
 # The owner of a resource, and the resource.
 Reserved = Tuple[Json, Json]

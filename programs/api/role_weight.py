@@ -3,10 +3,10 @@
 from typing import List
 
 from programs.api.aliases import Json
+from programs.api.frameworks.step import read_input
 from programs.api.masters.mesos_client import MesosClient
 from programs.api.masters.reconcile import reconcile
 from programs.api.masters.setting_change import SettingChange, changes_to
-from programs.api.frameworks.step import read_input
 
 
 def plan_weight(mesos, params):

@@ -7,14 +7,14 @@ import functools
 import sys
 from typing import Callable, List
 
-from programs.api.draining.agents import Registration, agents_named, drain_state, list_agents, reactivation
 from programs.api.aliases import Json
-from programs.api.masters.claiming_client import ClaimingClient
 from programs.api.drain import Drain
+from programs.api.draining.agents import Registration, agents_named, drain_state, list_agents, reactivation
 from programs.api.draining.held_agents import forget_held
-from programs.api.masters.mesos_client import ApiError, MesosClient, RetryableError, announce  # noqa: F401
 from programs.api.draining.recovery import Recovering, check_recovery, wait_for_applications
 from programs.api.frameworks.step import read_input
+from programs.api.masters.claiming_client import ClaimingClient
+from programs.api.masters.mesos_client import ApiError, MesosClient, RetryableError, announce  # noqa: F401
 from programs.api.volumes.volume_losses import VolumeGuard
 from programs.shared.operator_drains import is_held
 

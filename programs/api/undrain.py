@@ -7,6 +7,7 @@ import functools
 import time
 from typing import Dict, List
 
+from programs.api.aliases import Change, Json
 from programs.api.draining.agents import (
     AgentQueryError,
     agents_named,
@@ -16,16 +17,15 @@ from programs.api.draining.agents import (
     reactivation,
     send_drain,
 )
-from programs.api.aliases import Change, Json
-from programs.api.masters.claiming_client import ClaimingClient
 from programs.api.draining.ended_tasks import record_update
 from programs.api.draining.held_agents import end_update, lost_their_drain
-from programs.api.masters.mesos_client import ApiError, MesosClient, RetryableError, announce, listing  # noqa: F401
 from programs.api.draining.paused_agents import PausedAgents
-from programs.api.masters.reconcile import reconcile
 from programs.api.draining.recovery import check_recovery, forget_accepted, wait_for_applications
-from programs.api.masters.schedule import UPDATE_MARK, read_windows, schedule_lock, window_mark, write_windows
 from programs.api.frameworks.step import read_input
+from programs.api.masters.claiming_client import ClaimingClient
+from programs.api.masters.mesos_client import ApiError, MesosClient, RetryableError, announce, listing  # noqa: F401
+from programs.api.masters.reconcile import reconcile
+from programs.api.masters.schedule import UPDATE_MARK, read_windows, schedule_lock, window_mark, write_windows
 from programs.shared.operator_drains import is_held
 
 # Long enough for a framework to fail over, and for the masters to drop the old ID of an agent.

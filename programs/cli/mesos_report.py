@@ -3,8 +3,8 @@
 from typing import Callable
 
 from programs.api.aliases import Json
-from programs.api.masters.mesos_client import ApiError, MesosClient, RetryableError
 from programs.api.frameworks.step import read_input
+from programs.api.masters.mesos_client import ApiError, MesosClient, RetryableError
 from programs.cli.report import report
 
 

@@ -4,13 +4,13 @@ import os
 import sys
 
 from programs.api.aliases import Json
+from programs.api.definitions.secret_env import SecretStep, is_text
 from programs.api.deploy import deploy
-from programs.api.job import deploy_job
 from programs.api.frameworks.marathon_client import MarathonResource
+from programs.api.frameworks.step import Step, log, read_input
+from programs.api.job import deploy_job
 from programs.api.remove_application import remove_application
 from programs.api.remove_job import remove_job
-from programs.api.definitions.secret_env import SecretStep, is_text
-from programs.api.frameworks.step import Step, log, read_input
 from programs.team.deployment_limit import wait_for_deployment
 from programs.team.guard import check_request, decode_request
 from programs.team.inputs import program_input

@@ -12,9 +12,9 @@ from typing import List, Optional, Union
 
 from programs.api.aliases import Json
 from programs.api.frameworks.local_marathons import MarathonAway, MarathonError, recorded_marathons
+from programs.api.frameworks.step import PAUSE, log, read_input
 from programs.api.releases.release_client import ReleaseClient
 from programs.api.releases.release_mailbox import MailboxClient
-from programs.api.frameworks.step import PAUSE, log, read_input
 from programs.shared.lock_location import ensemble_url
 from programs.shared.reminders import pause
 from programs.update.checks.probes import host_of, port_of, port_state

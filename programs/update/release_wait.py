@@ -9,9 +9,9 @@ from typing import Callable, Dict, List, Optional, Set, Tuple, Union
 
 from programs.api.aliases import Json
 from programs.api.frameworks.local_marathons import MarathonError
+from programs.api.frameworks.step import PAUSE
 from programs.api.releases.release_client import ReleaseClient
 from programs.api.releases.release_mailbox import MailboxClient
-from programs.api.frameworks.step import PAUSE
 from programs.shared.reminders import pause
 
 # A release that has exceeded its timeout can still be making progress.

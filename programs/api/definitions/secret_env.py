@@ -12,8 +12,8 @@ from typing import Any, Dict, List, NoReturn, Optional, Set, Tuple
 
 from programs.api.aliases import Json
 from programs.api.definitions.comparison import ENVIRONMENTS, NotCompared
-from programs.api.frameworks.framework_client import FrameworkClient
 from programs.api.definitions.kept_values import KEEP_VALUE, counterpart, depends_on_position, is_in_place
+from programs.api.frameworks.framework_client import FrameworkClient
 from programs.api.frameworks.marathon_client import MarathonResource
 from programs.api.frameworks.metronome_client import read_job
 from programs.api.frameworks.step import PAUSE, Mask, Step, log

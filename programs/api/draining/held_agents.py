@@ -9,8 +9,8 @@ The masters know such a drain only by the agent's ID, so they forget it when the
 
 from typing import List
 
-from programs.api.draining.agents import drain_state
 from programs.api.aliases import Json
+from programs.api.draining.agents import drain_state
 from programs.api.masters.mesos_client import agent_address
 from programs.api.records import locked_record
 from programs.shared.operator_drains import held_record_path, is_held

@@ -8,8 +8,8 @@ registration.
 import json
 from typing import Optional
 
-from programs.api.draining.agents import AgentQueryError, query_agent
 from programs.api.aliases import Json
+from programs.api.draining.agents import AgentQueryError, query_agent
 from programs.api.masters.mesos_client import MesosClient, agent_address, listing
 from programs.api.volumes.persistent_volumes import volumes_of
 from programs.shared.agent_info import first_conflict, parse_resources, parse_value, registration_for, scalar_value

@@ -8,8 +8,8 @@ import contextlib
 import sys
 from typing import Iterator, List, NoReturn
 
-from programs.api.draining.agents import agents_named, drain_state, reactivation
 from programs.api.aliases import Json
+from programs.api.draining.agents import agents_named, drain_state, reactivation
 from programs.api.masters.claiming_client import ClaimingClient  # noqa: F401
 from programs.api.masters.mesos_client import ApiError, MesosClient, RetryableError, announce, listing
 from programs.api.records import locked_record

@@ -23,11 +23,11 @@ from typing import Any, Callable, Dict, List, Optional, Tuple
 
 from programs.api.aliases import Json
 from programs.api.draining.marathon_tasks import Application, applications_in, running_tasks
-from programs.api.masters.mesos_client import ApiError, MesosClient, RetryableError, announce, listing
-from programs.api.volumes.persistent_volumes import pinned_applications
-from programs.api.masters.reconcile import SEE_LOG
 from programs.api.draining.shared_records import shared_record
 from programs.api.draining.shortfalls import Explanations, Shortfall
+from programs.api.masters.mesos_client import ApiError, MesosClient, RetryableError, announce, listing
+from programs.api.masters.reconcile import SEE_LOG
+from programs.api.volumes.persistent_volumes import pinned_applications
 from programs.shared.marathon_health import watch_seconds
 from programs.shared.reminders import pause
 

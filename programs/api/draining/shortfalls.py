@@ -4,8 +4,8 @@ import time
 from collections import namedtuple
 from typing import Dict, List, Tuple
 
-from programs.api.releases.launch_queue import waiting_reasons
 from programs.api.frameworks.local_marathons import MarathonError, local_marathons
+from programs.api.releases.launch_queue import waiting_reasons
 
 # The queue contains whole definitions, so it is read less often than the masters.
 QUEUE_SECONDS = 15

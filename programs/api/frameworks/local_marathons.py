@@ -4,9 +4,9 @@ import json
 from typing import List, NoReturn
 
 from programs.api.aliases import Json
-from programs.api.masters.claiming_client import HEALTH_RECORD
 from programs.api.frameworks.framework_client import FrameworkClient
 from programs.api.frameworks.step import Step
+from programs.api.masters.claiming_client import HEALTH_RECORD
 from programs.shared.processes import text_in
 
 # Only Marathon's health check has this path.

@@ -7,18 +7,18 @@ import time
 from typing import Dict, List, Optional, Set
 
 from programs.api.aliases import Json
+from programs.api.definitions.marathon_comparison import applications_by_id
 from programs.api.frameworks.framework_client import Unavailable
 from programs.api.frameworks.marathon_client import MarathonResource, wait_until_done
-from programs.api.definitions.marathon_comparison import applications_by_id
 from programs.api.frameworks.marathon_counts import pod_as_application
 from programs.api.frameworks.marathon_leader import Leader
 from programs.api.frameworks.marathon_versions import with_equal_versions
+from programs.api.frameworks.step import Step, log
 from programs.api.releases.release_advice import lacks_image
 from programs.api.releases.release_clock import ReleaseClock
 from programs.api.releases.release_failures import Failures, pod_failure
 from programs.api.releases.release_report import MAX_LISTED, Findings, may_have_lost_results, pending_lines
 from programs.api.releases.release_watch import Watch
-from programs.api.frameworks.step import Step, log
 from programs.shared.marathon_health import Blame, instance_counts, running_in
 
 LOST_RESULTS = "Marathon's new leader has lost its health results"

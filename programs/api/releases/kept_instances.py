@@ -10,11 +10,11 @@ from typing import List, Optional, Set
 from programs.api.aliases import Json
 from programs.api.frameworks.framework_client import Unavailable
 from programs.api.frameworks.marathon_client import MarathonResource
+from programs.api.frameworks.step import log
 from programs.api.releases.launch_queue import queued_by_id
 from programs.api.volumes.persistent_volumes import declaring_volumes
 from programs.shared.marathon_health import healthy_tasks, is_current
 from programs.shared.reminders import pause
-from programs.api.frameworks.step import log
 
 # Marathon stops an old instance as soon as the additional one is healthy.
 QUICK_PAUSE = 0.3

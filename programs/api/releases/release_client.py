@@ -3,11 +3,11 @@
 from typing import List
 
 from programs.api.aliases import Json
-from programs.api.releases.failed_release import roll_back_release
 from programs.api.frameworks.framework_client import FrameworkClient, Unavailable
 from programs.api.frameworks.local_marathons import MarathonAway, MarathonError, attempt_at
 from programs.api.frameworks.marathon_leader import IS_SLOW, Leader
 from programs.api.frameworks.marathon_versions import read_applications
+from programs.api.releases.failed_release import roll_back_release
 from programs.api.releases.open_releases import open_releases
 
 ENDING_ACTIONS = ["roll back", "cancel"]

@@ -12,8 +12,8 @@ import time
 from typing import Dict, List, Optional
 
 from programs.api.aliases import Json
-from programs.api.frameworks.marathon_counts import first_task_id, spec_version
 from programs.api.draining.marathon_tasks import ENDED
+from programs.api.frameworks.marathon_counts import first_task_id, spec_version
 from programs.shared.marathon_health import Blame, instance_counts, is_current, tasks_with, version_digits
 
 # The end of a task's ID: the instance, the container, and since Marathon 1.8 the number of the attempt.

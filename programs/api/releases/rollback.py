@@ -8,14 +8,14 @@ import time
 from typing import Callable, List, Optional
 
 from programs.api.aliases import Json
-from programs.api.releases.deployment_status import Progress, definition_in, statuses
+from programs.api.definitions.marathon_comparison import comparable
 from programs.api.frameworks.marathon_client import MarathonResource
 from programs.api.frameworks.marathon_counts import POD_CHECKS
-from programs.api.definitions.marathon_comparison import comparable
 from programs.api.frameworks.marathon_leader import Leader
+from programs.api.frameworks.step import NEW_LEADER_SECONDS
+from programs.api.releases.deployment_status import Progress, definition_in, statuses
 from programs.api.releases.kept_instances import instances_to_keep, keep_instances
 from programs.api.volumes.marathon_volumes import consent_for, volume_owners, without_consent
-from programs.api.frameworks.step import NEW_LEADER_SECONDS
 from programs.shared.marathon_health import all_results, instance_counts, running_in
 
 # Systems Manager gives a step one hour more than its timeout.

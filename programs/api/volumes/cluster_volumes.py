@@ -6,11 +6,11 @@ It asks the masters, and each Marathon on this master's machine.
 from typing import List, Optional
 
 from programs.api.aliases import Json
-from programs.api.frameworks.local_marathons import MarathonError, local_marathons
 from programs.api.draining.marathon_tasks import applications_in
+from programs.api.draining.recovery import wait_for_applications
+from programs.api.frameworks.local_marathons import MarathonError, local_marathons
 from programs.api.masters.mesos_client import MesosClient
 from programs.api.volumes.persistent_volumes import declaring_volumes, volumes_of
-from programs.api.draining.recovery import wait_for_applications
 
 
 def is_marathon(framework):

@@ -9,8 +9,8 @@ from typing import Iterable, List, Optional, Set
 from programs.api.aliases import Json
 from programs.api.consent import ACCEPT_LOSS, accepted_losses
 from programs.api.definitions.marathon_comparison import applications_by_id, groups_of
-from programs.api.volumes.persistent_volumes import declaring_volumes
 from programs.api.frameworks.step import Step
+from programs.api.volumes.persistent_volumes import declaring_volumes
 
 
 def volume_owners(kind, current):

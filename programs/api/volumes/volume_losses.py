@@ -6,11 +6,11 @@
 import time
 from typing import Callable, Dict, List
 
-from programs.api.draining.agents import agents_named
 from programs.api.aliases import Json
-from programs.api.volumes.cluster_volumes import sign_of_volumes
 from programs.api.consent import ACCEPT_LOSS, accepted_losses
+from programs.api.draining.agents import agents_named
 from programs.api.masters.mesos_client import MesosClient, announce, listing
+from programs.api.volumes.cluster_volumes import sign_of_volumes
 from programs.api.volumes.persistent_volumes import has_hidden_disk, running_pinned_applications, volumes_of
 from programs.shared.reminders import pause
 

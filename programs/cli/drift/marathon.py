@@ -3,9 +3,9 @@
 from typing import Dict, Iterator, List, Tuple
 
 from programs.api.aliases import Json
-from programs.api.frameworks.framework_client import FrameworkClient
 from programs.api.definitions.marathon_comparison import changes_by_id, definition_changes, group_dependencies, groups_of
 from programs.api.definitions.secret_env import ComparingStep
+from programs.api.frameworks.framework_client import FrameworkClient
 from programs.api.frameworks.step import Step, read_input
 from programs.cli.drift.comparing import MISSING, report_comparison
 from programs.cli.drift.frameworks import changes_of

@@ -4,12 +4,12 @@ from typing import Any, Callable, Dict, Iterator, List, NoReturn, Optional, Tupl
 
 from programs.api.aliases import Json
 from programs.api.definitions.comparison import NotCompared
+from programs.api.frameworks.step import read_input
 from programs.api.masters.mesos_client import ApiError, MesosClient, RetryableError
+from programs.api.masters.setting_change import SettingChange
 from programs.api.quota import plan_quota
 from programs.api.reservation import Reservation, UnregisteredAgent, reserved_by
 from programs.api.role_weight import plan_weight
-from programs.api.masters.setting_change import SettingChange
-from programs.api.frameworks.step import read_input
 from programs.cli.drift.comparing import report_comparison
 
 PLANS = {

@@ -3,9 +3,9 @@
 from typing import Dict, Iterator, List, Optional, Tuple
 
 from programs.api.aliases import Hide, Json
-from programs.api.frameworks.framework_client import FrameworkClient
 from programs.api.definitions.job_comparison import job_requests, schedules_of
 from programs.api.definitions.secret_env import ComparingStep
+from programs.api.frameworks.framework_client import FrameworkClient
 from programs.api.frameworks.step import Step, read_input
 from programs.cli.drift.comparing import MISSING, report_comparison
 from programs.cli.drift.frameworks import changes_of

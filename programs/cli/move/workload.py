@@ -1,7 +1,7 @@
 """Reports what the masters know about the old `agents`, and where each framework's scheduler runs."""
 
-from programs.api.draining.agents import agents_named, drain_state, has_tasks
 from programs.api.aliases import Json
+from programs.api.draining.agents import agents_named, drain_state, has_tasks
 from programs.api.draining.marathon_tasks import applications_in
 from programs.api.masters.mesos_client import MesosClient, listing
 from programs.api.volumes.persistent_volumes import has_hidden_disk, volumes_of

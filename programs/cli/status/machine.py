@@ -16,10 +16,10 @@ from programs.cli.status.restarts import pending_restarts
 from programs.cli.status.voter_data import data_of
 from programs.shared.operator_drains import held_record_path
 from programs.update.checks.check_errors import TIMEOUT_SECONDS
-from programs.update.first_boot import boot_failure
 from programs.update.checks.probes import Check, host_of
 from programs.update.checks.service import Service
 from programs.update.checks.service_kinds import service_for
+from programs.update.first_boot import boot_failure
 
 
 def answer_to(question):

@@ -10,12 +10,12 @@ from typing import Dict, List, Sequence, Set, Tuple
 
 from programs.api.aliases import Json
 from programs.api.frameworks.framework_client import FrameworkClient
-from programs.api.releases.launch_queue import waiting_reasons
 from programs.api.frameworks.marathon_counts import POD_CHECKS, affected, pod_as_application
 from programs.api.frameworks.marathon_versions import read_applications
+from programs.api.frameworks.step import Step, read_input
+from programs.api.releases.launch_queue import waiting_reasons
 from programs.api.releases.open_releases import open_releases, seconds_running
 from programs.api.volumes.persistent_volumes import declaring_volumes
-from programs.api.frameworks.step import Step, read_input
 from programs.cli.report import MAX_REPORTED, report
 from programs.cli.status.team_urls import team_urls
 from programs.shared.marathon_health import (

@@ -12,8 +12,8 @@ import socket
 import ssl
 from typing import Any, Callable, Dict, List, Optional
 
-from programs.api.draining.agents import drain_state
 from programs.api.aliases import Json
+from programs.api.draining.agents import drain_state
 from programs.api.masters.mesos_client import MesosClient, RetryableError, agent_address
 from programs.api.volumes.persistent_volumes import application_of, disks_of, has_hidden_disk
 from programs.cli.mesos_report import report_from_mesos

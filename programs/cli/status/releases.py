@@ -3,8 +3,8 @@
 import sys
 
 from programs.api.frameworks.local_marathons import MarathonError
-from programs.api.releases.release_client import ReleaseClient
 from programs.api.frameworks.step import read_input
+from programs.api.releases.release_client import ReleaseClient
 from programs.cli.report import report
 
 

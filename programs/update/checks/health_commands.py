@@ -10,9 +10,9 @@ from programs.shared.reminders import REMINDER_SECONDS
 from programs.update.checks.check_errors import CheckError, PermanentError, StartError, describe_error
 from programs.update.checks.mesos_health import MasterService
 from programs.update.checks.probes import Check
-from programs.update.restart_check import RestartCheck
 from programs.update.checks.service import Service
 from programs.update.checks.service_kinds import service_for
+from programs.update.restart_check import RestartCheck
 
 MAX_EXITS = 5
 FAILURE_MESSAGES = {
