@@ -51,7 +51,7 @@ const MAX_INLINE = 10;
  * If a reset fails, the apply fails, and the instance stays in the state, so that the next apply tries again. The same holds for a
  * destroy, so the user gives up a reset with `terraform state rm`.
  *
- * Terraform takes the program from the current stack, and its input from the state. Programs must therefore accept the input of older versions.
+ * Terraform takes the program from the current stack, and its input from the state. Programs must therefore accept every input that a state can have.
  */
 export class SettingsCleanup extends Construct {
   public readonly resource: TerraformResource;
@@ -76,7 +76,7 @@ export class SettingsCleanup extends Construct {
         readsConsent,
         access: { _ssh: stored()?.ssh },
         target: storedTarget(target, access._ssh === undefined ? "instance" : "host"),
-        // Settings from older versions of the library have no credentials.
+        // A stored input can lack the credentials.
         credentials: () => ({ profile: optionalStoredInput("profile"), roleArn: optionalStoredInput("roleArn") }),
         script: () => ({ text: scriptFor(call, target.operatingSystem), references: selfOutput }),
         seconds: Token.asNumber(storedInput("seconds")),

@@ -35,7 +35,7 @@ export function refuseVolumeAlone(path: string, { name, instance, volume, attach
   const ownInstance = `${terraformAddress(instance)}[each.key]`;
   const ownVolume = `${terraformAddress(volume)}[each.key]`;
 
-  // The first version of the library numbered the devices, so only their tags identify such volumes.
+  // A deployed volume can have a device other than the one in `DEVICES`. Then only its tag identifies it.
   const isOldVolume = `disk.device_name == "${DEVICES[name]}" || try(endswith(disk.tags.Name, " ${name}"), false)`;
   const hasOldVolume = `anytrue([for disk in ${ownInstance}.ebs_block_device : ${isOldVolume}])`;
 
