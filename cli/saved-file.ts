@@ -1,6 +1,6 @@
 import { existsSync, readFileSync } from "node:fs";
 import { decodeText } from "../lib/core/decode-text";
-import { parseJson } from "./parse-json";
+import { parseJson } from "../lib/core/parse-json";
 
 /** Reads a text file that the user saves. */
 export function readSavedText(file: string): string {

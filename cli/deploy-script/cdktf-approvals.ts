@@ -1,7 +1,7 @@
 import { existsSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { parseJson } from "../parse-json";
+import { parseJson } from "../../lib/core/parse-json";
 import { readStacks } from "../stacks/stacks";
 import { hasFlag, Options } from "./options";
 

@@ -1,4 +1,4 @@
-import { parseJson } from "../parse-json";
+import { parseJson } from "../../lib/core/parse-json";
 import { columns } from "../terminal/output";
 
 /** An entry in cdktn's list: the ID of an output's construct, and a string or JSON. */

@@ -1,3 +1,4 @@
+import { capitalized } from "../terminal/formats";
 // Which elections follow from stopping a service, and how to say that. This file does not read a cluster, so that `review` can use it.
 
 /** The services with a leader, in the order in which they depend on each other. */
@@ -105,8 +106,4 @@ function isQuorum(service: ElectingService): boolean {
 
 function namesOf(services: readonly ElectingService[]): string {
   return new Intl.ListFormat("en").format(services.map((service) => (service === "Masters" ? "the masters" : service)));
-}
-
-function capitalized(sentence: string): string {
-  return sentence[0].toUpperCase() + sentence.slice(1);
 }

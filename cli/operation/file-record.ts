@@ -1,7 +1,7 @@
 import { existsSync, readFileSync, renameSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { parseJson } from "../../lib/core/parse-json";
 import { DeployedStack } from "../cluster/cluster";
-import { parseJson } from "../parse-json";
 import { nowInSeconds, OperationRecord, RecordStore, StoredRecord } from "./record";
 import { checkedRecord } from "./untrusted";
 

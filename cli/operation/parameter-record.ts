@@ -1,9 +1,9 @@
 import { randomBytes } from "node:crypto";
+import { parseJson } from "../../lib/core/parse-json";
 import { AwsCli } from "../aws/aws-cli";
 import { awsFor } from "../aws/instances";
 import { Cluster } from "../cluster/cluster";
 import { Reading, readingOf } from "../health/reading";
-import { parseJson } from "../parse-json";
 import { Holder, OperationRecord, RecordStore, StoredRecord } from "./record";
 import { checkedRecord } from "./untrusted";
 

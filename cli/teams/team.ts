@@ -1,10 +1,10 @@
 import { gzipSync } from "node:zlib";
 import { PROBE, requestVariables, TEAM_REQUEST, TeamAction, TeamNames } from "../../lib/contracts/teams/call";
 import { PublishedTeam, teamParameterName } from "../../lib/contracts/teams/published";
+import { parseJson } from "../../lib/core/parse-json";
 import { awsOf, checkedLocation } from "../aws/account";
 import { AwsCli } from "../aws/aws-cli";
 import { Failure } from "../failure";
-import { parseJson } from "../parse-json";
 import { teamImportsOf } from "../stacks/manifests";
 import { StackReader } from "../stacks/stacks";
 import { ProcessResult, tryProcess } from "../subprocess/subprocess";

@@ -13,3 +13,11 @@ export function shortList(items: readonly string[], rest = items.length - MAX_LI
 export function minuteText(time: number): string {
   return `${new Date(time * 1000).toISOString().slice(0, 16).replace("T", " ")} UTC`;
 }
+
+export function counted(count: number, noun: string): string {
+  return `${count} ${noun}${count === 1 ? "" : "s"}`;
+}
+
+export function capitalized(text: string): string {
+  return text.replace(/^./, (letter) => letter.toUpperCase());
+}

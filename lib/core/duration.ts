@@ -83,3 +83,8 @@ const MESOS_UNITS: ReadonlyArray<readonly [string, number]> = [
   ["secs", 1000],
   ["ms", 1],
 ];
+
+/** The number of days in a duration, which can be a fraction. */
+export function daysOf(duration: Duration): number {
+  return duration.toSeconds() / 86_400;
+}

@@ -1,2 +1,2 @@
-export * from "./duration";
+export { Duration } from "./duration";
 export * from "./size";

@@ -1,5 +1,5 @@
 import { IConstruct } from "constructs";
-import { Duration } from "../core/duration";
+import { daysOf, Duration } from "../core/duration";
 import { TerraformStack } from "../core/terraform";
 import { UpgradeGuard } from "./upgrade-guard";
 
@@ -8,8 +8,6 @@ interface BackupSettings {
 }
 
 const FORMER_RETENTION = Duration.days(7);
-
-const daysOf = (duration: Duration) => duration.toSeconds() / 86_400;
 
 /**
  * Until 0.4.0, the innermost `backup` replaced the outer ones, instead of only the fields that it sets.

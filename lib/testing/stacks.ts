@@ -3,6 +3,7 @@ import { withoutPoolLocals } from "../contracts/stack/pool-locals";
 import { withoutTextLocals } from "../contracts/stack/text-locals";
 import { STUBBED_VERSION, VERSION, VERSION_OUTPUT, VersionRecord } from "../contracts/stack/version";
 import { ConfigurationError } from "../core/errors";
+import { parseJson } from "../core/parse-json";
 import { mapTexts } from "../core/plain-object";
 import { fillPlaceholders } from "../machine/placeholders";
 import type { DescribedMachine, DescriptionLocal } from "../nodes/description-local";
@@ -233,14 +234,6 @@ function parseStack(text: string, oneOfMany: boolean): Stack {
     return [address, label(name, metadata(block).path ?? address, oneOfMany)];
   });
   return { name, json: withoutPoolLocals(withoutTextLocals(json)), labels: new Map(labels) };
-}
-
-export function parseJson(text: string): unknown {
-  try {
-    return JSON.parse(text);
-  } catch {
-    return undefined;
-  }
 }
 
 /** Removes the common part of a construct path: the name of the stack, unless there are several. */

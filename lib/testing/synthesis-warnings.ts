@@ -1,6 +1,6 @@
 import { ConfigurationError } from "../core/errors";
+import { parseJson } from "../core/parse-json";
 import { WARNING } from "../core/warnings";
-import { parseJson } from "./stacks";
 
 interface Annotation {
   readonly constructPath: string;

@@ -1,11 +1,11 @@
 import { groupsOf } from "../../collections";
 import { LAUNCHER } from "../../launcher";
 import { printable } from "../../terminal/escape";
+import { capitalized, counted } from "../../terminal/formats";
 import { Danger } from "./dangers/danger";
 import { Inventory, Note } from "./inventory";
 import { Statement } from "./project/code/program";
 import { NoteKind, Notes, someOf } from "./project/notes";
-import { counted } from "./reading/summary";
 
 export const REPORT = "REPORT.md";
 
@@ -147,10 +147,6 @@ function contents(statements: readonly Statement[]): string {
     return count === 0 ? [] : callee === "MesosMasters" ? "the masters" : counted(count, noun);
   });
   return new Intl.ListFormat("en").format(parts) || "no services";
-}
-
-function capitalized(text: string): string {
-  return text.replace(/^./, (letter) => letter.toUpperCase());
 }
 
 function item(subject: string, text: string): string {

@@ -1,6 +1,6 @@
 import { existsSync, readFileSync } from "node:fs";
+import { parseJson } from "../../../lib/core/parse-json";
 import { Failure } from "../../failure";
-import { parseJson } from "../../parse-json";
 import { ProcessResult, tryProcess } from "../../subprocess/subprocess";
 
 export const ENGINE_VARIABLE = "MESOS_CONSTRUCTS_ENGINE";

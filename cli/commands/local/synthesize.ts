@@ -1,9 +1,9 @@
 import { existsSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { basename, join } from "node:path";
+import { parseJson } from "../../../lib/core/parse-json";
 import { isForeignOutput } from "../../../lib/core/rehearsal";
 import { Failure } from "../../failure";
 import { LOCAL } from "../../launcher";
-import { parseJson } from "../../parse-json";
 import { manifestsOf, teamImportsOf } from "../../stacks/manifests";
 import { foreignOutput, readStacks, Stack } from "../../stacks/stacks";
 import { print } from "../../terminal/output";

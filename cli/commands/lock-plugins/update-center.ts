@@ -1,7 +1,7 @@
 import { withoutLogin } from "../../../lib/contracts/software/software-list";
+import { parseJson } from "../../../lib/core/parse-json";
 import { getOrCreate } from "../../collections";
 import { Failure } from "../../failure";
-import { parseJson } from "../../parse-json";
 import { fetchBytes } from "../../software/download";
 import { Catalogue, HistoryJson, OffersJson } from "./catalogue";
 

@@ -1,11 +1,11 @@
 import { readFileSync, statSync } from "node:fs";
 import { basename, resolve } from "node:path";
 import { decodeText } from "../../../lib/core/decode-text";
+import { parseJson } from "../../../lib/core/parse-json";
 import { PlanJson } from "../../cluster/plan";
 import { MAX_ERROR_LENGTH, Terraform } from "../../cluster/terraform";
 import { Failure } from "../../failure";
 import { cdkCommand, terraformFor } from "../../launcher";
-import { parseJson } from "../../parse-json";
 import { readStacks, StackJson, StackOptions } from "../../stacks/stacks";
 import { printError } from "../../terminal/output";
 import { withReminders } from "../../terminal/progress";

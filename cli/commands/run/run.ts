@@ -1,4 +1,4 @@
-import { parseJson } from "../../parse-json";
+import { parseJson } from "../../../lib/core/parse-json";
 import { HttpCall, Undo } from "../../tasks/relay-messages";
 import { Answer, answerOf, Service } from "../../tasks/service";
 import { Task } from "../../tasks/task";

@@ -1,6 +1,6 @@
 import { Readable } from "node:stream";
 import { buffer } from "node:stream/consumers";
-import { parseJson } from "../../parse-json";
+import { parseJson } from "../../../lib/core/parse-json";
 import { addressOf, Agent, Mesos } from "../../tasks/mesos";
 import { HttpCall, RelayResponse } from "../../tasks/relay-messages";
 import type { Site } from "./sites";

@@ -1,7 +1,7 @@
 import { Construct } from "constructs";
 import { logGroupSuffix } from "../../contracts/stack/task-logs";
 import { DataAwsCallerIdentity } from "../../core/aws";
-import { Duration } from "../../core/duration";
+import { daysOf, Duration } from "../../core/duration";
 import { ConfigurationError } from "../../core/errors";
 import { TerraformResource, TerraformStack } from "../../core/terraform";
 import { KMS_KEY_ARN } from "../../machine/secrets/secret";
@@ -99,10 +99,6 @@ export class TaskLogGroups {
     const resource = `arn:${profile.partition}:logs:${regionOf(nodes)}:${accountId}:log-group:${this.prefix}/*`;
     profile.addPermissions([{ action: WRITE_LOGS, resource }]);
   }
-}
-
-function daysOf(duration: Duration): number {
-  return duration.toSeconds() / Duration.days(1).toSeconds();
 }
 
 function defaultPrefix(masters: IMesosMasters, clusterName: string | undefined): string {

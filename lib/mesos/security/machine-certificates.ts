@@ -1,4 +1,4 @@
-import { Duration } from "../../core/duration";
+import { daysOf, Duration } from "../../core/duration";
 import { MachineFragment } from "../../machine/machine-fragment";
 import { MachineFacts } from "../../machine/placeholders";
 import { checkSecret, Secret } from "../../machine/secrets/secret";
@@ -93,10 +93,6 @@ export class MachineCertificates {
     /** Whether the user must know the name of each machine. @internal */
     public readonly _needsNames = false,
   ) {}
-}
-
-function daysOf(duration: Duration): number {
-  return duration.toMilliseconds() / Duration.days(1).toMilliseconds();
 }
 
 const WHOLE_DAYS: ValueType = {

@@ -1,7 +1,7 @@
 import { Construct } from "constructs";
 import { BACKUP_TAG } from "../../contracts/stack/backup-tag";
 import { DataAwsCallerIdentity, DataAwsPartition, DlmLifecyclePolicy, IamRole, IamRolePolicy } from "../../core/aws";
-import { Duration } from "../../core/duration";
+import { daysOf, Duration } from "../../core/duration";
 import { lastingAddr, lastingPath } from "../../core/lasting-path";
 import { Lazy } from "../../core/terraform";
 import { checkValue, ValueType } from "../../settings/check-value";
@@ -26,7 +26,6 @@ const START = "03:00";
 const POLICY_TAG = "aws:dlm:lifecycle-policy-id";
 
 const hoursOf = (duration: Duration) => duration.toSeconds() / 3600;
-const daysOf = (duration: Duration) => hoursOf(duration) / 24;
 
 const INTERVAL: ValueType = {
   description: "1, 2, 3, 4, 6, 8, 12, or 24 hours",

@@ -1,6 +1,6 @@
+import { parseJson } from "../../../../lib/core/parse-json";
 import { isPlainObject } from "../../../../lib/core/plain-object";
 import { ACTIONS, isEnforced } from "../../../../lib/mesos/acls/acl-catalogue";
-import { parseJson } from "../../../parse-json";
 import { daemonsOf, Instance, isOn, valueOf } from "../instance";
 import { Inventory, Json, JsonObject } from "../inventory";
 import { Danger } from "./danger";

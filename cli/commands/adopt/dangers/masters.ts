@@ -1,4 +1,4 @@
-import { parseJson } from "../../../parse-json";
+import { parseJson } from "../../../../lib/core/parse-json";
 import { daemonsOf, Instance, valueOf } from "../instance";
 import { Inventory } from "../inventory";
 import { parseZkUrl } from "../zk-url";

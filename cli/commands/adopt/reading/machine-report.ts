@@ -1,5 +1,5 @@
+import { parseJson } from "../../../../lib/core/parse-json";
 import { flagsOf } from "../../../../lib/mesos/flags/flag-catalogue";
-import { parseJson } from "../../../parse-json";
 import { Daemon, DaemonKind, InventoryMachine, MarathonState, MesosState, MetronomeState, Setting, SshLogin } from "../inventory";
 
 /** The input of `programs/cli/adopt/machine.py`. */

@@ -1,11 +1,8 @@
 import { groupsOf } from "../../../collections";
 import { printable } from "../../../terminal/escape";
+import { counted } from "../../../terminal/formats";
 import { daemonsOf } from "../instance";
 import { DaemonKind, Inventory } from "../inventory";
-
-export function counted(count: number, noun: string): string {
-  return `${count} ${noun}${count === 1 ? "" : "s"}`;
-}
 
 /** One line that says what was read. */
 export function summaryOf(inventory: Inventory): string {

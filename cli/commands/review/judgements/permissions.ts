@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from "node:util";
-import { parseJson } from "../../../parse-json";
+import { parseJson } from "../../../../lib/core/parse-json";
 import { PlannedStack, Resource } from "../reading/planned-stack";
 import { Value } from "../reading/values";
 import { always, anyOf, attribute, isForNew, Judgements, leavesWith, Proof } from "./judgement";

@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from "node:util";
-import { parseJson } from "../../../parse-json";
+import { parseJson } from "../../../../lib/core/parse-json";
 import { Value } from "../reading/values";
 import { Proof } from "./judgement";
 

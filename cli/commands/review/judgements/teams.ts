@@ -1,4 +1,4 @@
-import { parseJson } from "../../../parse-json";
+import { parseJson } from "../../../../lib/core/parse-json";
 import { Value } from "../reading/values";
 import { always, each, Judgements, Proof } from "./judgement";
 

@@ -1,5 +1,6 @@
 import { groupsOf } from "../../../collections";
 import { printable } from "../../../terminal/escape";
+import { counted } from "../../../terminal/formats";
 import { Difference } from "../reading/differences";
 import { Review, risksOf } from "../review";
 import { OtherResource } from "../steps/other-resources";
@@ -83,10 +84,6 @@ export function layoutOfRest(reviews: readonly Review[]): Layout {
       ),
     ],
   };
-}
-
-function counted(amount: number, noun: string): string {
-  return `${amount} ${noun}${amount === 1 ? "" : "s"}`;
 }
 
 function hasRisk({ risks = [] }: Step): boolean {

@@ -1,8 +1,8 @@
 import { basename } from "node:path";
 import { mayNamePassword } from "../../../../lib/contracts/secrets/secret-names";
+import { parseJson } from "../../../../lib/core/parse-json";
 import { isPlainObject } from "../../../../lib/core/plain-object";
 import { groupsOf } from "../../../collections";
-import { parseJson } from "../../../parse-json";
 import { hasSameRepository, isImage, printableImages } from "./images";
 import { continuedSecrets, redacted } from "./redaction";
 import { changedKeys, isChanged, keysOf, partOf, Value, Versions } from "./values";

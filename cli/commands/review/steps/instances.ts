@@ -1,5 +1,5 @@
+import { parseJson } from "../../../../lib/core/parse-json";
 import { groupsOf } from "../../../collections";
-import { parseJson } from "../../../parse-json";
 import { fieldDifferences } from "../reading/differences";
 import { hostnameOf, Machines } from "../reading/machines";
 import { PlannedStack, Resource } from "../reading/planned-stack";

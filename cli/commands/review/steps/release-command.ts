@@ -1,5 +1,5 @@
 import { RELEASE_COMMAND_LABEL } from "../../../../lib/contracts/programs/release-command";
-import { parseJson } from "../../../parse-json";
+import { parseJson } from "../../../../lib/core/parse-json";
 import { Value, Versions } from "../reading/values";
 import { Consequence } from "./services";
 import { say } from "./step";

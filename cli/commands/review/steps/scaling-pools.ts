@@ -1,5 +1,6 @@
 import { schedulesIn } from "../../../../lib/contracts/manifests/scaling-group";
 import { DESCRIPTION_KEY } from "../../../../lib/contracts/stack/description-key";
+import { capitalized } from "../../../terminal/formats";
 import { unjudgedPaths } from "../judgements/judgements";
 import { contentDifferences, Difference, fieldDifferences, listDifference } from "../reading/differences";
 import { PlannedStack, Resource } from "../reading/planned-stack";
@@ -87,7 +88,7 @@ function lifeStep({ action }: Resource, name: string, isDrained: boolean): Step 
   const verb = `${isDrained ? "Drain and " : ""}${action}`;
   return {
     action: action === "replace" ? action : "delete",
-    text: say`${[verb[0].toUpperCase() + verb.slice(1)]} the pool ${name} with all its machines. The tasks there end.`,
+    text: say`${[capitalized(verb)]} the pool ${name} with all its machines. The tasks there end.`,
     risks: ["ends tasks"],
     position: FIRST.removedMachines,
   };

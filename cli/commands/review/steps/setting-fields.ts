@@ -1,6 +1,6 @@
 import { isDeepStrictEqual } from "node:util";
+import { parseJson } from "../../../../lib/core/parse-json";
 import { isPlainObject } from "../../../../lib/core/plain-object";
-import { parseJson } from "../../../parse-json";
 import { changedKeys, partOf, Value, Versions } from "../reading/values";
 
 /** The value with the IDs of the applications that keep their current number of instances. */

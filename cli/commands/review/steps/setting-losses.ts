@@ -1,5 +1,5 @@
 import { DESCRIPTION_KEY } from "../../../../lib/contracts/stack/description-key";
-import { parseJson } from "../../../parse-json";
+import { parseJson } from "../../../../lib/core/parse-json";
 import { partOf, Value, Versions } from "../reading/values";
 import { Consequence } from "./services";
 import { AUTOSCALED, keepsVolumes, unjudgedFields } from "./setting-fields";

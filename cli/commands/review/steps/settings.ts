@@ -1,8 +1,8 @@
 import { DESCRIPTION_KEY } from "../../../../lib/contracts/stack/description-key";
 import type { SettingDescription } from "../../../../lib/contracts/stack/setting-description";
 import type { TeamRequest } from "../../../../lib/contracts/teams/request";
+import { parseJson } from "../../../../lib/core/parse-json";
 import { getOrCreate } from "../../../collections";
-import { parseJson } from "../../../parse-json";
 import { StackJson } from "../../../stacks/stacks";
 import { fieldDifferences } from "../reading/differences";
 import { PlannedStack, Resource, withoutKeys } from "../reading/planned-stack";

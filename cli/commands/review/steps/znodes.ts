@@ -1,4 +1,4 @@
-import { parseJson } from "../../../parse-json";
+import { parseJson } from "../../../../lib/core/parse-json";
 import { Value, Versions } from "../reading/values";
 import { Consequence } from "./services";
 import { say } from "./step";

@@ -1,10 +1,10 @@
 import gte from "semver/functions/gte";
+import { parseJson } from "../../../../../lib/core/parse-json";
 import { isPlainObject } from "../../../../../lib/core/plain-object";
 import { CATALOGUE as MARATHON } from "../../../../../lib/marathon/options/option-catalogue";
 import { flagsOf } from "../../../../../lib/mesos/flags/flag-catalogue";
 import { CATALOGUE as METRONOME } from "../../../../../lib/metronome/options/resolve-options";
 import ZOOKEEPER from "../../../../../lib/zookeeper/catalogue.json";
-import { parseJson } from "../../../../parse-json";
 import { Instance, versionOf } from "../../instance";
 import { DaemonKind } from "../../inventory";
 import { Row, typedValue } from "../services/values";

@@ -1,6 +1,6 @@
+import { parseJson } from "../../../../../lib/core/parse-json";
 import { isPlainObject } from "../../../../../lib/core/plain-object";
 import { ACTIONS, propertyOf } from "../../../../../lib/mesos/acls/acl-catalogue";
-import { parseJson } from "../../../../parse-json";
 import { call, Code, Name, Properties, unlessEmpty } from "../code/code";
 import { Settings } from "./settings";
 

@@ -1,6 +1,6 @@
+import { parseJson } from "../../../../../lib/core/parse-json";
 import { BYTES, MILLISECONDS } from "../../../../../lib/settings/amounts";
 import { SettingDefinition } from "../../../../../lib/settings/flag-entry";
-import { parseJson } from "../../../../parse-json";
 import { Call, call, Code, Name } from "../code/code";
 
 /** A row of a catalogue of Mesos, ZooKeeper, Marathon, or Metronome. */
