@@ -61,13 +61,9 @@ export class Service {
     }
   }
 
-  public async call(method: string, path: string, document?: object): Promise<Answer> {
-    return answerOf(await this.send(path, jsonCall(method, document)));
-  }
-
   /** Returns the document of a successful response, or `undefined` for HTTP 404. */
   public async callIfPresent<Document>(method: string, path: string): Promise<Document | undefined> {
-    const answer = await this.call(method, path);
+    const answer = await answerOf(await this.send(path, jsonCall(method)));
     return answer.status === 404 ? undefined : documentOf<Document>(this.name, answer);
   }
 }
