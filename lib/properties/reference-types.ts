@@ -3,6 +3,7 @@ import { isPlainObject } from "../core/plain-object";
 import { Token, Tokenization } from "../core/terraform";
 import { hasToken, isListToken, isMapToken } from "../core/tokens";
 import { protectLazyText } from "../terraform/template-text";
+import { valueFromSecondCopy } from "./second-copy";
 
 /** Booleans and whole lists that the library passes to Terraform unread. It reads all others during synthesis. */
 const PASSED_ON = /(^|\.)(monitoring|finalSnapshot|alarmActions|okActions)$/;
@@ -62,7 +63,14 @@ export function untypedValue(path: string, name: string, value: unknown): unknow
   if (Array.isArray(value)) {
     return mapItems(value, (item, index) => untypedValue(path, `${name}[${index}]`, item));
   }
-  return isPlainObject(value) ? mapValues(value, (key, item) => untypedValue(path, `${name}.${key}`, item)) : value;
+  if (isPlainObject(value)) {
+    return mapValues(value, (key, item) => untypedValue(path, `${name}.${key}`, item));
+  }
+  const secondCopy = valueFromSecondCopy(name, value);
+  if (secondCopy !== undefined) {
+    throw new ConfigurationError(path, secondCopy);
+  }
+  return value;
 }
 
 /** Like `map()`, but returns the same list if no item changes. */

@@ -10,7 +10,8 @@ import { exported } from "./property-types";
 const STATE = Symbol("CopyCheck");
 
 const FIX =
-  "find it with `npm ls mesos-constructs`, and make this library a peer dependency of the package that brings it, so that npm installs only one";
+  "find it with `npm ls mesos-constructs`, and make this library a peer dependency of the package that brings it; " +
+  "if that package is a linked folder, install the result of its `npm pack` instead";
 
 const IN_APP = { what: "the app has constructs from a second copy of mesos-constructs", fix: FIX };
 

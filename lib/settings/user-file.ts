@@ -150,6 +150,9 @@ const TEXT_FIELDS = /^(env|environment|labels|argv|parameters|constraints)$/i;
 export function parseJson(path: string, file: string, text: string, generatedFix?: string): unknown {
   const errorAt = (offset: number, cause: string, fix: string) =>
     new ConfigurationError(path, { what: `${file}, line ${lineAt(text, offset)}: ${cause}`, fix: generatedFix ?? fix });
+  if (text.trim() === "") {
+    throw errorAt(0, "the file is empty", "check that it is the right file, and that it was saved");
+  }
   const checkDepth: JSONVisitor["onArrayBegin"] = (offset, _length, _line, _column, parents) => {
     if (parents().length >= MAX_DEPTH) {
       throw errorAt(offset, `JSON must nest at most ${MAX_DEPTH} lists and objects`, "check that it is the right file");

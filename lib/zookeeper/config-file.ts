@@ -50,11 +50,14 @@ export function withConfigFile(scope: Construct, props: ZooKeeperEnsembleProps):
     checkDecoded(scope.node.path, configFile, key, startingLineNumber);
     const where = `${configFile}, line ${startingLineNumber}`;
     const path = `${scope.node.path}: ${where}`;
-    const unused = (reason: string) =>
-      warn(scope, "unused-file-setting", `${where}: ${key} is not used, because ${reason}; remove the line`);
+    const unused = (reason: string, fix = "remove the line") =>
+      warn(scope, "unused-file-setting", `${where}: ${key} is not used, because ${reason}; ${fix}`);
     const setting = SETTINGS.find(({ name }) => name.toLowerCase() === key.toLowerCase());
-    if (setting === undefined) {
-      unused(REASONS.find(([keys]) => keys.test(key))?.[1] ?? "only `extraConfig` passes on keys without a property");
+    const reason = REASONS.find(([keys]) => keys.test(key))?.[1];
+    if (reason !== undefined) {
+      unused(reason);
+    } else if (setting === undefined) {
+      unused("no property has this key of zoo.cfg", "move it to `extraConfig`, or remove the line");
     } else if (setting.name !== key) {
       throw new ConfigurationError(path, {
         what: `ZooKeeper ignores ${key}, because its keys are case-sensitive`,

@@ -1,6 +1,7 @@
 import { execFileSync } from "node:child_process";
 import { join } from "node:path";
 import { Duration, MachineAccess, NodeGroup } from "../../lib";
+import { agent } from "../mesos/containers/agents";
 import { newNetwork, newStack, Synthesized } from "../support/cluster";
 import { ROOT } from "../support/manual";
 
@@ -43,5 +44,6 @@ test("a value of a second copy names its property, unlike a value of a different
     new (Object.assign(class {}, { [Symbol.for("jsii.rtti")]: { fqn: `${library}.Duration` } }))() as Duration;
   const access = (library: string) => () => MachineAccess.systemsManager({ healthTimeout: durationOf(library) });
   expect(access("mesos-constructs")).toThrow("healthTimeout is from a second copy of mesos-constructs");
+  expect(() => agent({ flags: { gcDelay: durationOf("mesos-constructs") } })).toThrow("flags.gcDelay is from a second copy");
   expect(access("aws-cdk-lib")).toThrow("healthTimeout must be a Duration");
 });

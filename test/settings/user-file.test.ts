@@ -24,7 +24,8 @@ test("reads JSON with comments, trailing commas, and equal duplicates", () => {
 });
 
 test.each([
-  ["", "line 1: invalid JSON (value expected)"],
+  ["", "line 1: the file is empty"],
+  ["// web", "line 1: invalid JSON (value expected)"],
   ['{"a": "hunter2"\r\n"b": 1}', "line 2: invalid JSON (comma expected)"],
   ['{\n\n"a": hunter2}', "line 3: invalid JSON (invalid symbol); put keys and text in straight double quotes"],
   ["{}\n{}", "line 2: invalid JSON (end of file expected)"],

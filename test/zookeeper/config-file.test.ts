@@ -22,6 +22,14 @@ test("a file gives the result of the typed properties", () => {
   );
 });
 
+test("a key without a property is sent to extraConfig", () => {
+  expect(ensemble({ configFile: savedFile("zoo.cfg", "globalOutstandingLimit=500") }).warnings).toEqual([
+    expect.stringContaining(
+      "globalOutstandingLimit is not used, because no property has this key of zoo.cfg; move it to `extraConfig`",
+    ),
+  ]);
+});
+
 test("a property takes precedence, with a warning", () => {
   expect(ensemble({ configFile: savedFile("zoo.cfg", "initLimit=7"), initLimit: 8 })).toEqual({
     lines: expect.arrayContaining(["initLimit=8"]),

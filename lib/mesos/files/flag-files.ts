@@ -43,12 +43,12 @@ function namesIn(directory: string): string[] {
     .sort();
 }
 
-/** An assignment, whose value can span lines in quotes, or any other line except a comment and `export NAME`. */
+/** An assignment, whose value can span lines in quotes, or any other line except a comment. `export NAME` can stand alone, or follow a `;`. */
 const STATEMENT =
-  /^[ \t]*(?:(?:export[ \t]+)?(\w+)[ \t]*=(?:[ \t]*'([^']*)'|[ \t]*"((?:\\[^]|[^"\\])*)"|(.*?));?(?:[ \t]+(?:#.*)?)?|(?!export[ \t][\w \t]*$)[^# \t\n].*)$/gm;
+  /^[ \t]*(?:(?:export[ \t]+)?(\w+)[ \t]*=(?:[ \t]*'([^']*)'|[ \t]*"((?:\\[^]|[^"\\])*)"|(.*?))(?:;|[ \t]*;[ \t]*export(?:[ \t]+\w+)+;?)?(?:[ \t]+(?:#.*)?)?|(?!export[ \t][\w \t]*$)[^# \t\n].*)$/gm;
 
-/** Unquoted text that a shell changes: an escape, a further assignment, an operator, a list, a home folder, or quotes outside of JSON. */
-const SHELL_SYNTAX = /\\|[\s;]\w+=|\s[&|<>]|^\(|(^|:)~|^(?!\s*[{[]).*["']/;
+/** Unquoted text that a shell changes: an escape, a further assignment or command, an operator, a list, a home folder, or quotes outside of JSON. */
+const SHELL_SYNTAX = /\\|[\s;]\w+=|;\s*[\w./-]+(\s|$)|\s[&|<>]|^\(|(^|:)~|^(?!\s*[{[]).*["']/;
 
 /**
  * A shell or systemd's `EnvironmentFile` reads these files. Only systemd accepts `cpus:2;mem:512` without quotes, as DC/OS writes it, so

@@ -115,14 +115,14 @@ function settingOf(source: FileSource, daemon: Daemon, { name, text, isVariable 
     const reason =
       flag?.derived ??
       (flag === undefined ? `the library knows no such setting of ${daemon}s` : `Mesos ${flag.removed} removed it`);
-    const fix = flag === undefined && isVariable ? "remove it, or move it to `environment`" : "remove it";
+    const fix = flag === undefined && isVariable ? fixForVariable(daemon, name) : "remove it";
     source.warn(`${name} is not used (${reason}); ${fix}`);
     return undefined;
   }
   if (text === undefined) {
     throw new ConfigurationError(source.path, {
       what: `${name} must be literal text, without shell syntax or placeholders`,
-      fix: "write the value out",
+      fix: "write the value out, with only this assignment on its line",
     });
   }
   if (MEANS_DEFAULT[flag.name] === text) {
@@ -138,6 +138,11 @@ function settingOf(source: FileSource, daemon: Daemon, { name, text, isVariable 
 function flagOfVariable(daemon: Daemon, name: string): MesosFlag | undefined {
   const ofDaemon = /^MESOS_/i.test(name) ? name : SCRIPT_VARIABLES[daemon][name.toUpperCase()];
   return flagNamed(daemon, ofDaemon ?? "") ?? flagNamed("libprocess", name);
+}
+
+function fixForVariable(daemon: Daemon, name: string): string {
+  const prefixed = `MESOS_${name.toUpperCase()}`;
+  return flagNamed(daemon, prefixed) === undefined ? "remove it, or move it to `environment`" : `write ${prefixed}, or remove it`;
 }
 
 function propertyOf({ name, property, scope }: MesosFlag): string | undefined {

@@ -114,6 +114,7 @@ test("ACLs and modules give the machine of the typed properties", () => {
 test.each([
   ["line 1: MASTER is not used (it comes from the masters); remove it", variables("MASTER=`cat /etc/mesos/zk`")],
   ["MESOS_PROT is not used (the library knows no such setting", variables("MESOS_PROT=1")],
+  ["gc_delay is not used (the library knows no such setting of agents); write MESOS_GC_DELAY", variables("gc_delay=2mins")],
   ["PORT is not used", variables("PORT=5050")],
   ["cni/ is not used", directory({ "cni/a": "" })],
   ["port is not used, because the property port is set", { ...directory({ port: "5052" }), port: 5053 }],
@@ -136,6 +137,8 @@ test.each([
   ["qos_controller must name a loaded module", directory({ qos_controller: "A" })],
   ["line 2] port has a different value in", variables("MESOS_PORT=5052\nMESOS_PORT=5053")],
   ["line 1] LOGS must be literal text", variables('LOGS="$HOME/logs"')],
+  ["line 1] LOGS must be literal text", variables("LOGS=/srv/logs; ulimit -n 8192")],
+  ["line 1] LOGS must be literal text", variables("LOGS=/srv/logs;true")],
   ["line 2] the line must have the form NAME=value", variables("\nulimit -n 1")],
   ["it does not exist", { flagFiles: ["nothing"] }],
   ["aclsFile cannot be combined with acls", { aclsFile: json({}), acls: {} }],
@@ -146,6 +149,13 @@ test.each([
 ])("rejects: %s", (message, props) => {
   expect(() => agent(props)).toThrow(message);
 });
+
+test.each(["/srv/mesos; export MESOS_WORK_DIR", '"/srv/mesos" ;export MESOS_WORK_DIR MESOS_PORT; # data'])(
+  "an export after the value %s is no part of it",
+  (rest) => {
+    expect(flagFiles(agent(variables(`MESOS_WORK_DIR=${rest}`)))).toMatchObject({ work_dir: "/srv/mesos" });
+  },
+);
 
 describe("a CNI network from a file", () => {
   const saved = {
