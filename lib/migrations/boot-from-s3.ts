@@ -1,5 +1,5 @@
 import { IConstruct } from "constructs";
-import { UpgradeGuard } from "./upgrade-guard";
+import { guardOldDefault } from "./old-defaults";
 
 interface ReadableBoot {
   /** What the user's role must allow. */
@@ -11,11 +11,11 @@ interface ReadableBoot {
 }
 
 /**
- * Until 0.4.0, launch templates were smaller, so a pool that now boots from S3 may have had its whole configuration in its user data.
+ * Until 0.6.0, launch templates were smaller, so a pool that now boots from S3 may have had its whole configuration in its user data.
  * A template gets a new object with each change, so no plan shows which is the first.
  */
 export function guardBootFromS3(nodes: IConstruct, { permission, confirmation, isUnconfirmedTemplate }: ReadableBoot): void {
-  UpgradeGuard.of(nodes).add(nodes, () => [
+  guardOldDefault(nodes, () => [
     isUnconfirmedTemplate() && {
       effect: `be unable to boot unless its role has ${permission}`,
       property: `${confirmation} // after you have allowed that`,

@@ -22,10 +22,10 @@ function packageOf(stackClass: object | null): { name: string; version: string }
 /** Refuses installed packages that cannot synthesize a stack together. */
 export function checkPackages(construct: IConstruct): void {
   const stack = construct.node.scopes.find(TerraformStack.isStack);
+  CopyCheck.of(stack ?? construct.node.root).checkNow(construct);
   if (stack === undefined) {
     return;
   }
-  CopyCheck.of(stack).checkNow(construct);
 
   // Since version 0.24, a stack of cdktn calls a method on each of its resources that those of cdktf lack.
   const [app, library] = [packageOf(stack.constructor), packageOf(TerraformStack)];

@@ -4,7 +4,6 @@ import { attach } from "../core/attach";
 import { checkLater } from "../core/check-later";
 import { ConfigurationError, ErrorDetails } from "../core/errors";
 import { hasPathsOfSecondCopy } from "../core/lasting-path";
-import { TerraformStack } from "../core/terraform";
 import { exported } from "./property-types";
 
 const STATE = Symbol("CopyCheck");
@@ -15,19 +14,20 @@ const FIX =
 
 const IN_APP = { what: "the app has constructs from a second copy of mesos-constructs", fix: FIX };
 
-/** Refuses a second copy in the app of a stack. */
+/** Refuses a second copy in an app. */
 export class CopyCheck {
-  public static of(stack: TerraformStack): CopyCheck {
-    return attach(stack, STATE, () => new CopyCheck(stack));
+  /** @param scope a stack, or the app for constructs outside of stacks */
+  public static of(scope: IConstruct): CopyCheck {
+    return attach(scope, STATE, () => new CopyCheck(scope));
   }
 
-  private constructor(private readonly stack: TerraformStack) {
+  private constructor(private readonly scope: IConstruct) {
     // The other copy can add its constructs after our last one.
-    checkLater(stack, () => ({ errors: hasPathsOfSecondCopy(stack) ? [IN_APP] : [] }));
+    checkLater(scope, () => ({ errors: hasPathsOfSecondCopy(scope) ? [IN_APP] : [] }));
   }
 
   public checkNow(construct: IConstruct): void {
-    if (hasPathsOfSecondCopy(this.stack)) {
+    if (hasPathsOfSecondCopy(this.scope)) {
       throw new ConfigurationError(construct.node.path, IN_APP);
     }
   }

@@ -1,5 +1,6 @@
 import { Construct } from "constructs";
 import { Aspects, TerraformStack } from "../core/terraform";
+import { JsonPasses } from "./json-passes";
 
 /**
  * Returns a function that requests some work. The work runs once for all requests when synthesis begins, and can create constructs.
@@ -26,7 +27,8 @@ export function beforeSynthesis(scope: Construct, work: () => void): () => void 
     begin();
     prepare();
   };
-  // Tests can synthesize or validate a stack without preparing it.
+  // Tests can synthesize, convert, or validate a stack without preparing it.
+  JsonPasses.of(stack).addPreparation(begin);
   Aspects.of(scope).add({ visit: begin });
   scope.node.addValidation({
     validate: () => {

@@ -27,10 +27,19 @@ export class JsonPasses {
   }
 
   private readonly passes = new Map<Name, Pass>();
+  private readonly preparations: Array<() => void> = [];
 
   private constructor(stack: TerraformStack) {
     const toTerraform = stack.toTerraform.bind(stack);
-    stack.toTerraform = () => PASSES.reduce((json, name) => this.passes.get(name)?.(json) ?? json, toTerraform());
+    stack.toTerraform = () => {
+      this.preparations.forEach((prepare) => prepare());
+      return PASSES.reduce((json, name) => this.passes.get(name)?.(json) ?? json, toTerraform());
+    };
+  }
+
+  /** Adds work that must precede the JSON. */
+  public addPreparation(prepare: () => void): void {
+    this.preparations.push(prepare);
   }
 
   public set(name: Name, pass: Pass): void {

@@ -215,7 +215,9 @@ function checkVersion(name: string, json: StackJson): void {
 /** Whether a resource is one of the library's instances or remote steps. A stack with those records its version. */
 function runsLibraryCode([type, , block]: [string, string, Block]): boolean {
   const text = JSON.stringify(block);
-  return (type === "aws_instance" || text.includes('"remote-exec"')) && text.includes("mesos-constructs");
+  return (
+    (type === "aws_instance" || text.includes('"remote-exec"')) && /mesos-constructs:|\/(etc|lib)\/mesos-constructs/.test(text)
+  );
 }
 
 function parseStack(text: string, oneOfMany: boolean): Stack {

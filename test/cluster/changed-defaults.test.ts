@@ -67,11 +67,17 @@ test("an autoscaling pool with the user's role stops if it boots from S3, until 
     cluster.addAgentPool("Elastic", options);
     return stack;
   };
-  expect(printedCode(refusal(create()))).toEqual({ "Cluster/Elastic/Nodes": [expect.stringContaining("acknowledge(")] });
+  // User data grew until 0.6.0, so the guard of that version has this row.
+  const guardOf = (stack: TerraformStack) =>
+    Synthesized.of(stack).json.resource.terraform_data.mesos_constructs_record_old_defaults.lifecycle as
+      { precondition: Array<{ error_message: string }> } | undefined;
+  expect(printedCode(guardOf(create())?.precondition[0].error_message ?? "")).toEqual({
+    "Cluster/Elastic/Nodes": [expect.stringContaining("acknowledge(")],
+  });
 
   const confirmed = create();
   mesos.Warnings.of(confirmed).acknowledge("own-role-reads-configuration");
-  expect(refusal(confirmed)).toBe("");
+  expect(guardOf(confirmed)).toBeUndefined();
 });
 
 test("a hardened cluster can have a second Traefik", () => {

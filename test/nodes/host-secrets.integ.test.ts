@@ -32,6 +32,8 @@ function write(path: string, content: string): void {
 }
 
 describe.each(PYTHONS)("a machine with %s", (python) => {
+  let script: string;
+
   async function written(...secrets: Secret[]) {
     const content = secrets.flatMap(({ _reference: secret }) => [{ secret, escape: "json" as const }, "|"]);
     const file = { path: join(folder, "out"), mode: "0600", owner: userInfo().username, content, before: [] };
@@ -42,7 +44,7 @@ describe.each(PYTHONS)("a machine with %s", (python) => {
     }).files;
     rmSync(file.path, { force: true });
     write("description", description.content.replaceAll("/etc/host/", PLACES["/etc/host/"]));
-    const script = `\nexec /usr/bin/python3 - ${folder}/description <<'PROGRAM'\n${program.content}\nPROGRAM\n`;
+    script = `\nexec /usr/bin/python3 - ${folder}/description <<'PROGRAM'\n${program.content}\nPROGRAM\n`;
     const { status, stderr } = await runScript(script, python, { "/var/lib/mesos-constructs/adopted": `${folder}/adopted` });
     return status === 0 ? readFileSync(file.path, "utf8") : stderr;
   }
@@ -57,6 +59,15 @@ describe.each(PYTHONS)("a machine with %s", (python) => {
     expect(await written(...files, part("USER"), part("PASSWORD"))).toBe('a\\"b|a\\nb\\n|me|old|');
     expect(await written(part("OTHER"))).toMatch(/^write-secrets: .*default does not match the pattern/);
     expect(await written(Secret.fromFile("/etc/host/absent"))).toMatch(/^write-secrets: \S+: cannot read .*absent/);
+  });
+
+  test("keeps the files of an earlier boot if their source is gone", async () => {
+    write("host/moved", "kept\n");
+    expect(await written(Secret.fromFile("/etc/host/moved"))).toBe("kept|");
+    rmSync(join(folder, "host/moved"));
+    const { status, stderr } = await runScript(script, python, { "/var/lib/mesos-constructs/adopted": `${folder}/adopted` });
+    expect([status, stderr]).toEqual([0, expect.stringContaining("keeping the existing files")]);
+    expect(readFileSync(join(folder, "out"), "utf8")).toBe("kept|");
   });
 });
 

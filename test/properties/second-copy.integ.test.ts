@@ -1,6 +1,7 @@
 import { execFileSync } from "node:child_process";
 import { join } from "node:path";
-import { Duration, MachineAccess, NodeGroup } from "../../lib";
+import { Testing } from "cdktf";
+import { Duration, MachineAccess, MachineDefaults, NodeGroup } from "../../lib";
 import { agent } from "../mesos/containers/agents";
 import { newNetwork, newStack, Synthesized } from "../support/cluster";
 import { ROOT } from "../support/manual";
@@ -37,6 +38,13 @@ test.each([
   new NodeGroup(stack, "Nodes", { network: newNetwork(stack) });
   Object.defineProperty(stack.node.root, mark, { value: {} });
   expect(() => Synthesized.of(stack)).toThrow(FIX);
+});
+
+test("synthesis fails if a second copy would ignore the app's defaults", () => {
+  const app = Testing.app();
+  new MachineDefaults(app, "Defaults", { tags: { Owner: "platform" } });
+  Object.defineProperty(app, Symbol.for("mesos-constructs.LastingPaths"), { value: {} });
+  expect(() => app.synth()).toThrow(FIX);
 });
 
 test("a value of a second copy names its property, unlike a value of a different library", () => {

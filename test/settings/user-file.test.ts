@@ -7,6 +7,10 @@ test.each(ENCODINGS)("reads %s", (_, encode) => {
   expect(readTextFile("Web", savedFile("a.txt", encode("a=größe\nb=😀\n")))).toBe("a=größe\nb=😀\n");
 });
 
+test("reads a line end that was converted for Windows twice as one", () => {
+  expect(readTextFile("Web", savedFile("a.txt", "a\r\r\nb\r\rc"))).toBe("a\nb\n\nc");
+});
+
 test("says why it cannot read a file", () => {
   expect(() => readTextFile("Web", "nothing.json")).toThrow("[Web] cannot read the file nothing.json: it does not exist; use");
   expect(() => readTextFile("Web", savedDirectory({}))).toThrow("it is a directory");

@@ -12,6 +12,7 @@ function requestedTwice() {
 
 test.each<[string, (stack: TerraformStack) => unknown]>([
   ["prepared", (stack) => stack.prepareStack()],
+  ["converted", (stack) => stack.toTerraform()],
   ["validated", (stack) => stack.runAllValidations()],
   ["synthesized in a test", (stack) => Testing.synth(stack)],
 ])("runs the work once for all requests when the stack is %s", (_, begin) => {

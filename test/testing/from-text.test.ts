@@ -9,8 +9,8 @@ import { readStoredFiles } from "../../lib/testing/from-text/stored-files";
 import { newNetwork, newStack } from "../support/cluster";
 
 describe("a stack of a different version", () => {
-  function readWith(output: object) {
-    const instance = { user_data: "#cloud-config\nruncmd: [echo mesos-constructs]\n" };
+  function readWith(output: object, command = "mkdir /var/lib/mesos-constructs") {
+    const instance = { user_data: `#cloud-config\nruncmd: [${command}]\n` };
     return SynthesizedCluster.fromJson(JSON.stringify({ resource: { aws_instance: { instance } }, output }));
   }
 
@@ -22,6 +22,10 @@ describe("a stack of a different version", () => {
 
   test("is refused if it has the library's machines, and records no version", () => {
     expect(() => readWith({})).toThrow(`must be synthesized with mesos-constructs ${VERSION}; synthesize it again`);
+  });
+
+  test("is not inferred from a user's instance that runs the command", () => {
+    expect(() => readWith({}, "npx mesos-constructs status")).not.toThrow();
   });
 });
 

@@ -48,7 +48,7 @@ const STATEMENT =
   /^[ \t]*(?:(?:export[ \t]+)?(\w+)[ \t]*=(?:[ \t]*'([^']*)'|[ \t]*"((?:\\[^]|[^"\\])*)"|(.*?))(?:;|[ \t]*;[ \t]*export(?:[ \t]+\w+)+;?)?(?:[ \t]+(?:#.*)?)?|(?!export[ \t][\w \t]*$)[^# \t\n].*)$/gm;
 
 /** Unquoted text that a shell changes: an escape, a further assignment or command, an operator, a list, a home folder, or quotes outside of JSON. */
-const SHELL_SYNTAX = /\\|[\s;]\w+=|;\s*[\w./-]+(\s|$)|\s[&|<>]|^\(|(^|:)~|^(?!\s*[{[]).*["']/;
+const SHELL_SYNTAX = /\\|[\s;]\w+=|;\s*[\w./-]+(\s|$)|\s[&|<>]|&&|\|\||^\(|(^|:)~|^(?!\s*[{[]).*["']/;
 
 /**
  * A shell or systemd's `EnvironmentFile` reads these files. Only systemd accepts `cpus:2;mem:512` without quotes, as DC/OS writes it, so

@@ -139,6 +139,7 @@ test.each([
   ["line 1] LOGS must be literal text", variables('LOGS="$HOME/logs"')],
   ["line 1] LOGS must be literal text", variables("LOGS=/srv/logs; ulimit -n 8192")],
   ["line 1] LOGS must be literal text", variables("LOGS=/srv/logs;true")],
+  ["line 1] LOGS must be literal text", variables("LOGS=/srv/logs&&true")],
   ["line 2] the line must have the form NAME=value", variables("\nulimit -n 1")],
   ["it does not exist", { flagFiles: ["nothing"] }],
   ["aclsFile cannot be combined with acls", { aclsFile: json({}), acls: {} }],
