@@ -33,8 +33,14 @@ export interface CloudConfigFile {
 export function cloudConfigText(config: CloudConfig): string {
   const files = config.write_files.map((file) => ({ ...file, content: escapeReferences(file.content, "fileBlock") }));
   // cloud-init's schema rejects empty lists.
-  const entries = Object.entries({ ...config, write_files: files }).filter(([, value]) => !Array.isArray(value) || value.length > 0);
-  const document = new Document(Object.fromEntries(entries), { version: "1.1", customTags: withoutMerge, aliasDuplicateObjects: false });
+  const entries = Object.entries({ ...config, write_files: files }).filter(
+    ([, value]) => !Array.isArray(value) || value.length > 0,
+  );
+  const document = new Document(Object.fromEntries(entries), {
+    version: "1.1",
+    customTags: withoutMerge,
+    aliasDuplicateObjects: false,
+  });
   visit(document, {
     Seq(key, list) {
       list.flow = typeof key === "number";

@@ -32,9 +32,10 @@ export function pack(machines: Files): Files {
   };
 
   const outlines = [...machines.keys()].sort().map((path): [string, string] => {
-    const outline = machines
-      .get(path)!
-      .replace(LONG_FILE, (_, head, file, text) => `${head} see ${pathOf(text.replace(/^ {4}/gm, ""), file, path)}\n`);
+    const outline = (machines.get(path) as string).replace(
+      LONG_FILE,
+      (_, head, file, text) => `${head} see ${pathOf(text.replace(/^ {4}/gm, ""), file, path)}\n`,
+    );
     return [path, outline.replace(new RegExp(`(?<!see ${TEXTS}/\\S*)${nameOf(path).replaceAll(".", "\\.")}`, "g"), OWN_NAME)];
   });
   return withPatches([...outlines, ...[...pathsOfTexts].map(([text, path]): [string, string] => [path, text])]);

@@ -70,8 +70,10 @@ describeWithAws("a closed spot pool", (aws) => {
   const group = (): Group => cli("autoscaling", "describe-auto-scaling-groups").AutoScalingGroups[0];
   const valuesOf = async (wanted: string) =>
     (await terraform.resources()).filter(({ type }) => type === wanted).map(({ values }) => values);
-  const storedKeys = async () =>
-    cli("s3api", "list-objects", "--bucket", String((await valuesOf("aws_s3_bucket"))[0].id), "--query", "Contents[].Key");
+  const storedKeys = async () => {
+    const bucket = (await terraform.resources()).find(({ type, name }) => type === "aws_s3_bucket" && name.startsWith("Workers"));
+    return cli("s3api", "list-objects", "--bucket", String(bucket?.values.id), "--query", "Contents[].Key");
+  };
 
   beforeAll(async () => {
     installAwsCli(folder);
