@@ -4,6 +4,7 @@ import { copyFileSync, existsSync, readFileSync, rmSync, writeFileSync } from "f
 import { readFile } from "fs/promises";
 import { join } from "path";
 import { text } from "stream/consumers";
+import { setTimeout as sleep } from "timers/promises";
 import { TerraformStack } from "cdktf";
 import { SECRETS_PROGRAM } from "../../../lib/contracts/stack/secrets-step";
 import { EmbeddedAws } from "../../../scripts/embedded-aws/embedded-aws";
@@ -27,6 +28,9 @@ export interface Attempt {
 /** Runs Terraform in one folder, against an emulated AWS on this computer. */
 export class Terraform {
   private providerProcess: ProviderProcess | undefined;
+
+  /** The record tells plans apart by `plantimestamp()`, which has whole seconds. Only a test plans again that soon after an apply. */
+  private earliestPlan = 0;
 
   /**
    * @param namespace the path of a network namespace to run in
@@ -76,8 +80,11 @@ export class Terraform {
       this.install();
       return { status: 0, output: "", errors: "" };
     }
-    const parallel = ["apply", "destroy", "plan"].includes(command) ? ["-parallelism=50"] : [];
-    const flags = [...parallel, ...(command === "show" ? [] : ["-no-color"])];
+    const plans = ["apply", "destroy", "plan"].includes(command);
+    if (plans) {
+      await sleep(Math.max(0, this.earliestPlan - Date.now()));
+    }
+    const flags = [...(plans ? ["-parallelism=50"] : []), ...(command === "show" ? [] : ["-no-color"])];
     // The name of a plan file must follow all flags, but a subcommand must precede them.
     const words = command === "apply" ? [...flags, ...args] : [...args, ...flags];
     return this.withEnvironment(async (env, prefix) => {
@@ -86,6 +93,9 @@ export class Terraform {
       const exit = once(child, "exit") as Promise<[number | null]>;
       const [output, errors] = await Promise.all([text(child.stdout), text(child.stderr)]);
       const [status] = await exit;
+      if (command === "apply") {
+        this.earliestPlan = Math.ceil(Date.now() / 1000) * 1000;
+      }
       return { status, output, errors };
     });
   }
