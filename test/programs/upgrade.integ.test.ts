@@ -5,13 +5,19 @@ import { serviceInputs } from "../../lib/machine/services/service-inputs";
 import { agentIdentity } from "../../lib/mesos/agents/agent-identity";
 import { missingForSandbox, Sandbox } from "../fakes/sandbox";
 import { OS, scriptOf, service } from "../fakes/sandbox/changed";
+import { Synthesized } from "../support/cluster";
 import { describeUnless } from "../support/describe-unless";
 import { EXAMPLES } from "../support/scenarios/examples";
 import { machineConfigs } from "../support/stacks/machine-configs";
 import { inFolder } from "../support/tools";
 
 describe("a new version of the Python programs", () => {
-  const machines = ["company", "applications"].flatMap((name) => [...machineConfigs(EXAMPLES[name]()).values()]);
+  const machines = ["company", "applications"].flatMap((name) => {
+    const stack = EXAMPLES[name]();
+    // Synthesis adds s3-copy to the machines whose files do not fit into their user data.
+    Synthesized.of(stack);
+    return [...machineConfigs(stack).values()];
+  });
 
   test("restarts neither agents, nor Docker, nor frameworks", () => {
     const restarts = machines.flatMap((machine) =>
