@@ -63,12 +63,12 @@ function installFiles(): void {
     name: string,
     simulated: (own: SimulatedProcess, path: string, ...rest: Rest) => unknown,
   ) => redirect<[string, ...Rest]>(fs, name, simulated, (...args) => isSimulated(args[0]));
-  const read = ({ computer }: SimulatedProcess, path: string) => {
+  const read = ({ computer }: SimulatedProcess, path: string, encoding?: string) => {
     const content = computer.read(path);
     if (content === undefined) {
       throw Object.assign(new Error(`ENOENT: no such file or directory, open '${path}'`), { code: "ENOENT" });
     }
-    return content;
+    return encoding === undefined ? Buffer.from(content) : content;
   };
   const write = (own: SimulatedProcess, path: string, content: unknown) => {
     if (!own.hasEnded) {
