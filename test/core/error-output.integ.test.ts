@@ -5,11 +5,12 @@ import { join } from "path";
 
 const ROOT = join(__dirname, "../..");
 
-/** Runs an app whose second line is the code. */
+/** Runs an app whose second line is the code. It runs in a callback, whose stack lacks the frame of the tests' loader. */
 function run(code: string): { status: number | null; stderr: string } {
   const folder = mkdtempSync(join(tmpdir(), "app-"));
   const modules = [join(ROOT, "lib"), join(ROOT, "test/support/cluster")].map((path) => `require(${JSON.stringify(path)})`);
-  writeFileSync(join(folder, "main.js"), `Object.assign(globalThis, ${modules.join(", ")}); const stack = newStack();\n${code}`);
+  const setup = `Object.assign(globalThis, ${modules.join(", ")}); const stack = newStack();`;
+  writeFileSync(join(folder, "main.js"), `${setup} setImmediate(() => {\n${code}\n});`);
   const { status, stderr } = spawnSync(
     process.execPath,
     ["--require=./scripts/test-runner/require-typescript", join(folder, "main.js")],
