@@ -9,7 +9,7 @@ import logback
 
 DEFAULTS = {"cmd": None, "env": {}, "labels": {}, "instances": 1, "cpus": 1.0, "mem": 128.0, "constraints": [], "healthChecks": [],
             "portDefinitions": [{"port": 0}], "networks": [{"mode": "host"}], "upgradeStrategy": {"minimumHealthCapacity": 1, "maximumOverCapacity": 1}}
-CHECK_DEFAULTS = {"path": "/", "portIndex": 0, "gracePeriodSeconds": 300, "intervalSeconds": 60, "timeoutSeconds": 20, "delaySeconds": 15}
+CHECK_DEFAULTS = {"portIndex": 0, "gracePeriodSeconds": 300, "intervalSeconds": 60, "timeoutSeconds": 20, "delaySeconds": 15}
 # Fields that every answer has, and that accept only these values.
 FIXED = {"disk": 0, "gpus": 0, "executor": "", "backoffFactor": 1.15, "requirePorts": False, "killSelection": "YOUNGEST_FIRST"}
 # Tasks restart without a delay, never become unreachable, and have no kill policy.
@@ -56,10 +56,10 @@ class Applications:
         """Every change except scaling restarts the application, by its upgrade strategy."""
         version = _now()
         app = {**DEFAULTS, **FIXED, **definition, "version": version, "versionInfo": {"lastConfigChangeAt": version, "lastScalingAt": version}}
-        app["healthChecks"] = [{**CHECK_DEFAULTS, **check} for check in app["healthChecks"]]
+        app["healthChecks"] = [{**CHECK_DEFAULTS, **({"path": "/"} if check["protocol"] == "MESOS_HTTP" else {}), **check} for check in app["healthChecks"]]
         unsupported = [*(definition.keys() - {"id", *DEFAULTS, *FIXED, *IGNORED, *["container"] * self.runs_containers}), *(name for name in FIXED if app[name] != FIXED[name]),
                        *(each for each in app["constraints"] if each != UNIQUE),
-                       *(check["protocol"] for check in app["healthChecks"] if check["protocol"] != "MESOS_HTTP")]
+                       *(check["protocol"] for check in app["healthChecks"] if check["protocol"] not in ("MESOS_HTTP", "MESOS_TCP"))]
         if unsupported:
             raise Unsupported(unsupported)
         if app["id"] in self.deployments and not force:

@@ -143,7 +143,9 @@ def task_info(app: dict, task: dict, offers_ports: bool) -> dict:
             "resources": [{"name": name, "type": "SCALAR", "scalar": {"value": app[name]}} for name in ("cpus", "mem")] + [ports] * offers_ports,
             "command": {"value": app["cmd"], "environment": {"variables": [{"name": name, "value": value} for name, value in variables.items()]}}}
     for check in app["healthChecks"]:
-        info["health_check"] = {"type": "HTTP", "http": {"port": task["ports"][check["portIndex"]], "path": check["path"]},
+        port = {"port": task["ports"][check["portIndex"]]}
+        request = {"type": "TCP", "tcp": port} if check["protocol"] == "MESOS_TCP" else {"type": "HTTP", "http": {**port, "path": check["path"]}}
+        info["health_check"] = {**request,
                                 "delay_seconds": check["delaySeconds"], "interval_seconds": check["intervalSeconds"],
                                 "timeout_seconds": check["timeoutSeconds"], "grace_period_seconds": check["gracePeriodSeconds"],
                                 "consecutive_failures": 2 ** 31 - 1}

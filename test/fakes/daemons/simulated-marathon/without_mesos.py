@@ -74,7 +74,10 @@ def _passes(app: dict, check: dict, pid: int, host: str = "127.0.0.1") -> bool:
     if os.path.realpath(network).endswith(os.readlink("/proc/self/ns/net")):
         return False
     port = app["container"]["portMappings"][check["portIndex"]]["containerPort"]
-    request = ["curl", "--fail", "--noproxy", "*", f"http://{host}:{port}{check['path']}"]
+    if check["protocol"] == "MESOS_TCP":
+        request = ["bash", "-c", f": < /dev/tcp/{host}/{port}"]
+    else:
+        request = ["curl", "--fail", "--noproxy", "*", f"http://{host}:{port}{check['path']}"]
     return subprocess.run(["nsenter", f"--net={network}", *request], capture_output=True).returncode == 0
 
 

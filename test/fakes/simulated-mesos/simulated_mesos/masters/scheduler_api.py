@@ -118,8 +118,8 @@ class Session:
             task = {"id": info["task_id"]["value"], "name": info["name"], "command": info["command"]["value"],
                     "environment": {each["name"]: each["value"] for each in variables}, "resources": resources.from_json(info["resources"], "*")}
             if "health_check" in info:
-                if info["health_check"]["type"] != "HTTP":
-                    raise FlagError("only health checks of the type HTTP are simulated")
+                if info["health_check"]["type"] not in ("HTTP", "TCP"):
+                    raise FlagError("only health checks of the types HTTP and TCP are simulated")
                 task["health_check"] = info["health_check"]
             if frameworks.launch(self.master, self.framework, task, agent_ids) is None:
                 self.replies.append(_update(task["id"], state="TASK_LOST", reason="REASON_INVALID_OFFERS"))
