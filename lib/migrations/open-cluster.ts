@@ -8,6 +8,9 @@ import { guardOldDefault, isPartOfMesosCluster } from "./old-defaults";
 /** 0.6.0 added this resource, which keeps the time of its first plan. */
 const IS_FROM_0_6 = `terraform_data.${RECORD_NAME}_upgrade.input != plantimestamp()`;
 
+/** Stacks had no record before 0.4.0. While this is true, the plan does not know any expression that reads the entries. */
+const HAS_NO_RECORD = `terraform_data.${RECORD_NAME}.input == plantimestamp()`;
+
 /**
  * Until 0.6.0, only a `MesosCluster` hardened its masters without being asked.
  *
@@ -15,13 +18,12 @@ const IS_FROM_0_6 = `terraform_data.${RECORD_NAME}_upgrade.input != plantimestam
  * @param names Terraform expression of the list of the masters' recorded names
  */
 export function guardOpenCluster(masters: IConstruct, names: string): void {
-  // Stacks had no record before 0.4.0.
   const isDeployed = `length(${names}) > 0 || length(${local("entries")}) == 0`;
   guardOldDefault(masters, () => [
     !isPartOfMesosCluster(masters) && {
       effect: "harden its running cluster at once, which cuts off agents and frameworks",
       property: "security: ClusterSecurity.open()",
-      when: `(${isDeployed}) && !${hasGeneratedCa(names)}`,
+      when: `(${HAS_NO_RECORD} ? true : (${isDeployed}) && !${hasGeneratedCa(names)})`,
     },
   ]);
 }

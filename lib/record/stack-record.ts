@@ -132,6 +132,9 @@ export class StackRecord extends Construct {
       return resource;
     };
     const identity = terraformData(RECORD_NAME);
+    // The plan that creates the record cannot know its entries, but it can recognize its own time.
+    identity.addOverride("input", "${plantimestamp()}");
+    identity.addOverride("lifecycle.ignore_changes", ["input"]);
 
     const guard = terraformData(`${RECORD_NAME}_guard`);
     const lifecycle = () => ({

@@ -47,6 +47,9 @@ describeWithAws("a composed stack from 0.3.0, which had no record", (aws) => {
       await stack.writeJson(releasedJson(RELEASES["0.3.0"], "composed")).apply();
       const { text } = await stack.refusal({});
       expect(Object.keys(printedCode(text)).sort()).toEqual(["Agents", "Agents/Nodes", "Masters", "Nodes"]);
+      // A condition that the plan cannot evaluate would fail only after the masters' update.
+      const forMasters = await stack.refusal({ ...printedProperties(text), Masters: undefined });
+      expect(printedCode(forMasters.text)).toEqual({ Masters: ["security: ClusterSecurity.open()"] });
       expect((await stack.changes(printedProperties(text))).filter((change) => HARMS.test(change))).toEqual([]);
       stack.remove();
     },
