@@ -72,8 +72,8 @@ function describeCluster(): void {
     const members = { ensemble: NODES, masters: NODES, agents: { "agents-0001": {} } };
     await generateSecrets(stack({}, { publicKey: "unused" }), parameters);
     aws = await FakeAws.start();
-    await aws.setUp({ parameters });
     running = await RunningCluster.startUpdated<Settings>({ stack, settings: undefined, members, vendor });
+    await aws.setUp({ parameters, s3: { endpoint: running.aws.endpoint } });
     const { file, certificate } = awsCertificate(folder);
     await connect(aws, running.bench, file);
     trust = `echo '${certificate}' > /tmp/aws.pem; cp /tmp/aws.pem "/etc/ssl/certs/$(openssl x509 -noout -subject_hash < /tmp/aws.pem).0"`;
