@@ -73,7 +73,7 @@ export function platformJson({ password = SECRET, without = [], add, ...edit }: 
   }
   new mesos.MarathonApplication(stack, "Api", { marathon, id: "/api", cmd: "serve", env: { TOKEN: Fn.sensitive(password) } });
   if (has("Metronome")) {
-    const metronome = new mesos.MetronomeService(stack, "Metronome", { masters });
+    const metronome = new mesos.MetronomeService(stack, "Metronome", { masters, protectJobs: false });
     new mesos.MetronomeJob(stack, "Backup", { metronome, id: "backup", cmd: "backup" });
   }
   new mesos.MesosRoleWeight(stack, "Weight", { masters, role: "services", weight: 2 });

@@ -130,7 +130,8 @@ export function changedPaths(resource: Versions): string[] {
 
 /** Providers switch between empty and absent values. */
 function filled({ raw }: Value): string | undefined {
-  return JSON.stringify(raw ?? null, (_, value) => (value === "" || value?.length === 0 || value === null ? undefined : value));
+  const isEmpty = (value: unknown) => value === "" || (typeof value === "object" && Object.keys(value ?? {}).length === 0);
+  return JSON.stringify(raw ?? null, (_, value) => (isEmpty(value) ? undefined : value));
 }
 
 /** The nested blocks of an argument, by their position. The keys of a map can be secret, so it has none. */
