@@ -176,6 +176,11 @@ const hiddenState = [
     "keep state in a member of its owner, or in a class with of(); end the name of a cache with Cache (see docs/development/architecture.md)",
 }));
 
+const unawaitedProperty = {
+  selector: "ExpressionStatement > CallExpression[callee.object.name='fc'][callee.property.name='assert']",
+  message: "Await fc.assert(), or the test cannot fail.",
+};
+
 export default tseslint.config(
   { ignores: ["build/", "dist/", "node_modules/", ".work/", "**/cdktf.out/", "coverage/"] },
   eslint.configs.recommended,
@@ -217,6 +222,7 @@ export default tseslint.config(
     ignores: ["cli/terminal/**"],
     rules: { "no-restricted-syntax": ["error", warningWithoutId, ...literalCommands, ...directOutput] },
   },
+  { files: ["test/**/*.ts"], rules: { "no-restricted-syntax": ["error", unawaitedProperty] } },
   {
     // These describe the new project that `adopt` writes for a real cluster.
     files: ["cli/commands/adopt/command.ts", "cli/commands/adopt/report.ts"],

@@ -19,8 +19,10 @@ module.exports = {
     setupFiles: [`${RUNNER}/property-seed.js`],
     transformIgnorePatterns: [],
     transform: {
-      "/node_modules/(constructs|cdktf|@cdktf)/.*[.]js$": `${RUNNER}/load-once.js`,
+      "/node_modules/(constructs|cdktf|@cdktf|commander)/.*[.]js$": `${RUNNER}/load-once.js`,
       [`${__dirname}/(lib|cli)/.*[.]ts$`]: `${RUNNER}/load-once.js`,
+      // It has only ES modules, which jest cannot require.
+      "/node_modules/fast-check/.*[.]js$": ["@swc/jest", SWC_OPTIONS],
       "[.]ts$": ["@swc/jest", SWC_OPTIONS],
     },
   })),

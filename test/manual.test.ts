@@ -1,5 +1,4 @@
 import { brokenLinks, exists, filesIn, markdownFiles, read, targetsOf } from "./support/manual";
-import { README_NODE } from "./support/package/node-versions";
 
 const INDEX = "docs/README.md";
 const TESTED = "docs/tested.md";
@@ -55,15 +54,13 @@ describe("pages", () => {
 
 describe("the README", () => {
   test("names one version of Node.js, which the guides, the workflows, and the scripts use too", () => {
-    const [major, minor] = README_NODE.split(".");
-    expect(read("README.md").match(/Node\.js \d[\d.]*\d/g)).toEqual([`Node.js ${major}.${minor}`]);
+    const version = JSON.parse(read("package.json")).engines.node.replace(">= ", "");
+    expect(read("README.md").match(/Node\.js \d[\d.]*\d/g)).toEqual([`Node.js ${version}`]);
 
-    // That guide says which versions the former command, cdktf, needs.
-    const guides = GUIDES.filter((guide) => guide !== "docs/upgrading.md");
-    expect(found(/Node\.js \d[\d.]*\d/g, guides).filter((text) => !text.endsWith(` ${major}.${minor}`))).toEqual([]);
-    expect(read(".github/actions/tools/action.yml")).toContain(`node-version: "${major}.${minor}"`);
+    expect(found(/Node\.js \d[\d.]*\d/g, GUIDES).filter((text) => !text.endsWith(` ${version}`))).toEqual([]);
+    expect(read(".github/actions/tools/action.yml")).toContain(`node-version: "${version}"`);
     for (const script of ["scripts/demo", "scripts/setup/npm-packages.sh"]) {
-      expect(read(script).match(/Node\.js \d[\d.]*\d/g)).toEqual([`Node.js ${major}.${minor}`]);
+      expect(read(script).match(/Node\.js \d[\d.]*\d/g)).toEqual([`Node.js ${version}`]);
     }
   });
 

@@ -19,15 +19,17 @@ export async function pack(folder: string): Promise<string> {
 }
 
 /** Runs the programs beside a hardened stack. Without other programs in their PATH, they can ask nobody. */
-export async function expectEarlyCheck(folder: string, stack: string, node = process.execPath): Promise<void> {
+export async function expectEarlyCheck(folder: string, stack: string): Promise<void> {
   const input = JSON.stringify({ stack, laterStacks: [], values: [] });
   const options = {
     cwd: join(folder, "cdktf.out/stacks", stack),
     env: { PATH: folder, EARLY_CHECK_INPUT: input, SECRETS_INPUT: input },
   };
 
-  const { stdout } = await promisify(execFile)(node, ["early-check.cjs"], options);
+  const { stdout } = await promisify(execFile)(process.execPath, ["early-check.cjs"], options);
   expect(stdout).toMatch(/^Not checked:[^]*curl is not in the PATH[^]*could not run (\d+) of its \1 checks/);
   // The input lacks the account, so the program has read the stack's secrets when it says this.
-  await expect(promisify(execFile)(node, ["create-secrets.cjs"], options)).rejects.toThrow("since Terraform planned it");
+  await expect(promisify(execFile)(process.execPath, ["create-secrets.cjs"], options)).rejects.toThrow(
+    "since Terraform planned it",
+  );
 }

@@ -6,7 +6,6 @@ import { expectEarlyCheck, missingRegistry, pack, README_APP } from "./package.f
 import { Synthesized } from "./support/cluster";
 import { describeUnless } from "./support/describe-unless";
 import { ConsumerApp, run, TIMEOUT } from "./support/package/installed-package";
-import { NEWEST_NODE, nodeProgram, OLDEST_NODE } from "./support/package/node-versions";
 import { NewProject } from "./support/projects/new-project";
 import { platformWithTerrain } from "./support/projects/terrain-app";
 import { EXAMPLES } from "./support/scenarios/examples";
@@ -35,25 +34,24 @@ describeUnless(missingRegistry, "the npm package", () => {
     mkdirSync(cache);
     symlinkSync(join(usual.trim(), "_cacache"), join(cache, "_cacache"));
 
-    project = new NewProject(join(folder, "newest"), NEWEST_NODE);
+    project = new NewProject(join(folder, "project"));
     await project.shell(`npx --cache="${cache}" --yes --package="${tarball}" mesos-constructs init`);
 
     installation = join(cache, "_npx", readdirSync(join(cache, "_npx"))[0]);
     app = new ConsumerApp(join(installation, "app"), README_APP);
   });
 
-  test(`runs the README's first app, its early check, and the command with Node.js ${OLDEST_NODE}`, async () => {
-    const node = nodeProgram(OLDEST_NODE);
-    expect(await app.synthesize(ModuleKind.CommonJS, node)).toContain("aws_instance");
-    await expectEarlyCheck(app.folder, "prod", node);
+  test("runs the README's first app, its early check, and the command", async () => {
+    expect(await app.synthesize(ModuleKind.CommonJS)).toContain("aws_instance");
+    await expectEarlyCheck(app.folder, "prod");
 
     const command = join(installation, "node_modules/.bin/mesos-constructs");
-    expect(await run(app.folder, node, command, "cost")).toMatch(/prod: about \d+ US dollars/);
+    expect(await run(app.folder, command, "cost")).toMatch(/prod: about \d+ US dollars/);
   });
 
-  test(`runs the README's first app without a deprecation warning in Node.js ${NEWEST_NODE}`, async () => {
+  test("runs the README's first app without a deprecation warning", async () => {
     await app.synthesize(ModuleKind.CommonJS);
-    await expect(run(app.folder, nodeProgram(NEWEST_NODE), "--throw-deprecation", "main.cjs")).resolves.toBe("");
+    await expect(run(app.folder, process.execPath, "--throw-deprecation", "main.cjs")).resolves.toBe("");
   });
 
   // The bundler escapes only strings. One character such as an arrow in a regular expression doubles the memory of the whole source.

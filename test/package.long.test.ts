@@ -4,7 +4,6 @@ import { expectEarlyCheck, missingRegistry, pack, README_APP } from "./package.f
 import { describeUnless } from "./support/describe-unless";
 import { IS_LONG_RUN } from "./support/long-run";
 import { commitProject, ConsumerApp, TIMEOUT } from "./support/package/installed-package";
-import { OLDEST_NODE } from "./support/package/node-versions";
 import { NewProject } from "./support/projects/new-project";
 import { temporaryFolder } from "./support/tools";
 
@@ -24,11 +23,11 @@ describeUnless(missingRegistry, "the npm package in a user's own project", () =>
     expect(await app.synthesize(ModuleKind.CommonJS)).toContain("aws_instance");
   });
 
-  test(`init writes a project that works with Node.js ${OLDEST_NODE}`, async () => {
-    const project = new NewProject(join(folder, "oldest"), OLDEST_NODE);
+  test("the installed command writes a project that works", async () => {
+    const project = new NewProject(join(folder, "trial"));
     await project.shell("../app/node_modules/.bin/mesos-constructs init --trial");
 
-    expect(await project.shell("npm run cost")).toMatch(/cdktf synth[^]*my-cluster: about \d+ US dollars/);
+    expect(await project.shell("npm run cost")).toMatch(/cdktn synth[^]*my-cluster: about \d+ US dollars/);
     await expectEarlyCheck(project.folder, "my-cluster");
   });
 });

@@ -1,5 +1,5 @@
 import { readFileSync } from "fs";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { howToRepeat, seedOf } from "../scripts/test-runner/seeds";
 import { FILES, pathOf } from "./levels";
 

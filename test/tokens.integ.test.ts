@@ -2,13 +2,14 @@ import { parse as parseToml } from "@iarna/toml";
 import { Fn, Lazy, TerraformElement, TerraformVariable, Testing, Token } from "cdktf";
 import { resolve } from "cdktf/lib/_tokens";
 import { Construct } from "constructs";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { parse as parseYaml } from "yaml";
 import { DefaultSetting, MachineDefaults } from "../lib";
 import { checkpointTokens } from "../scripts/test-runner/token-checkpoint";
 import { Fixtures } from "./support/api/samples";
 import { allSlots, Slot } from "./support/api/slots";
 import { IS_LONG_RUN } from "./support/long-run";
+import { sample } from "./support/sample";
 import { evaluate } from "./support/terraform/evaluate";
 import { temporaryFolder } from "./support/tools";
 
@@ -61,7 +62,7 @@ interface Form {
 const FORMS: readonly Form[] = Object.keys(KINDS).flatMap((kind) => [true, false].map((isTyped) => ({ kind, isTyped })));
 
 /** A round gives each slot one form, and the next round gives it the next form. So all rounds together try every pair. */
-const ROUNDS = IS_LONG_RUN ? [...FORMS.keys()] : fc.sample(fc.noBias(fc.nat(FORMS.length - 1)), 1);
+const ROUNDS = IS_LONG_RUN ? [...FORMS.keys()] : sample(fc.noBias(fc.nat(FORMS.length - 1)), 1);
 
 const outdir = temporaryFolder();
 

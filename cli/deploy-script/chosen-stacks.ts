@@ -1,4 +1,4 @@
-import minimatch from "minimatch";
+import { minimatch } from "minimatch";
 import { DESCRIPTION_KEY } from "../../lib/contracts/stack/description-key";
 import { triggersOf } from "../cluster/state";
 import { Failure } from "../failure";

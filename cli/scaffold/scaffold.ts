@@ -1,5 +1,4 @@
-import { satisfies } from "semver";
-import { Cdk, cdkScripts } from "../../lib/core/project-scripts";
+import { cdkScripts } from "../../lib/core/project-scripts";
 import { LAUNCHER_FILE, LAUNCHER_TEXT } from "../launcher";
 
 /** The project's `.prettierrc` has the same width. */
@@ -86,19 +85,12 @@ ${MACHINES_OUTPUT}/
 terraform.*.tfstate*
 `;
 
-const TOOLS = ["@swc/core", "@swc/jest", "@types/jest", "@types/node", "jest", "tsx", "typescript"];
+export const SCRIPTS = cdkScripts("cdktn");
 
-/** The oldest version of Node.js that cdktn supports. */
-export const CDKTN_NODE = "22.19";
-
-/** The command that a new project gets. */
-export function cdkFor(nodeVersion: string): Cdk {
-  return satisfies(nodeVersion, `>=${CDKTN_NODE}`) ? "cdktn" : "cdktf";
-}
+const TOOLS = ["@swc/core", "@swc/jest", "@types/jest", "@types/node", "cdktn-cli", "jest", "tsx"];
 
 /** What differs between the `package.json` files of projects. */
 export interface PackageOptions {
-  readonly cdk?: Cdk;
   /** The packages that the app imports, besides the library. */
   readonly imports?: readonly string[];
   readonly scripts?: Readonly<Record<string, string>>;
@@ -108,24 +100,26 @@ export interface PackageOptions {
 
 /** The files that every project has. The packages have the versions that the library is tested with. */
 export function scaffold(stackName: string, library: LibraryPackage, options: PackageOptions = {}): Record<string, string> {
-  const { cdk = cdkFor(process.version), imports = [], scripts, hasMachines = true } = options;
-  const forMachines = hasMachines && { machines: `${cdk} synth && tsx write-machines.ts` };
+  const { imports = [], scripts, hasMachines = true } = options;
+  const forMachines = hasMachines && { machines: `${SCRIPTS.synth} && tsx write-machines.ts` };
   const versionsOf = (names: readonly string[]) =>
     Object.fromEntries([...names].sort().map((name) => [name, library.devDependencies[name]]));
+  // The library's own `typescript` is the last version that its linter supports.
+  const typescript = library.devDependencies["typescript-7"].replace("npm:typescript@", "");
 
   return {
     "package.json": json({
       name: `${stackName}-stack`,
       private: true,
-      scripts: { test: "tsc && jest", ...cdkScripts(cdk), ...forMachines, ...scripts },
+      scripts: { test: "tsc && jest", ...SCRIPTS, ...forMachines, ...scripts },
       dependencies: { ...versionsOf(imports), [library.name]: `file:${archiveName(library)}` },
-      devDependencies: versionsOf([...TOOLS, `${cdk}-cli`]),
+      devDependencies: { ...versionsOf(TOOLS), typescript },
       prettier: { printWidth: WIDTH },
     }),
     "tsconfig.json": json({
       compilerOptions: {
-        target: "es2022",
-        module: "node16",
+        target: "es2025",
+        module: "nodenext",
         strict: true,
         noEmit: true,
         skipLibCheck: true,

@@ -1,4 +1,4 @@
-import minimatch from "minimatch";
+import { minimatch } from "minimatch";
 
 /** Orders two versions like `Array.sort()`. */
 export type Comparison = (a: string, b: string) => number;

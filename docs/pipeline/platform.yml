@@ -34,7 +34,7 @@ jobs:
           persist-credentials: ${{ github.event_name == 'push' }}
       - uses: actions/setup-node@v6
         with:
-          node-version: 22
+          node-version: 26
       - uses: hashicorp/setup-terraform@v4
         with:
           terraform_version: 1.11.4

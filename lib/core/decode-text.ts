@@ -1,4 +1,5 @@
-// @ts-expect-error jsii's settings forbid the import of an ES module, but the bundle contains it.
+// eslint-disable-next-line @typescript-eslint/ban-ts-comment -- Only jsii's compiler has the error.
+// @ts-ignore jsii's settings forbid the import of an ES module, but the bundle contains it.
 import { legacyHookDecode } from "@exodus/bytes/encoding-lite.js";
 
 /** Decodes UTF-8, or UTF-16 with a byte order mark. The result has no mark, Unix line ends, and U+FFFD for invalid bytes. */

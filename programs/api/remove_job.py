@@ -33,7 +33,7 @@ def remove_dependencies(client, job, only=None):
     kept = [item for item in old if only and item["id"] != only]
     if kept == old:
         return True
-    fields = {name: job[name] for name in ("id", "description", "labels", "run") if name in job}
+    fields = {name: job[name] for name in ("id", "description", "labels", "run") if name in job}  # type: Json
     status, _ = client.call("PUT", "/v1/jobs/" + job["id"], dict(fields, dependencies=kept))
     if status == 200:
         log("%s no longer depends on %s" % (job["id"], ", ".join(item["id"] for item in old if item not in kept)))

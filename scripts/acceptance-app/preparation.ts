@@ -1,5 +1,4 @@
 /** What happens before the user's confirmation. It changes nothing in the account. */
-import { satisfies } from "semver";
 import { Failure } from "../../cli/failure";
 import { printError } from "../../cli/terminal/output";
 import { version } from "../../package.json";
@@ -30,9 +29,6 @@ export async function checkAccount({ options, account }: Context): Promise<void>
 export async function prepare(context: Context): Promise<string> {
   const { options, project } = context;
   const { run, account, region, isLocal, timeLimit } = options;
-  if (!satisfies(process.version, ">=22.19")) {
-    throw new Failure(`cdktn needs Node.js 22.19 or later, got ${process.versions.node}`, "install a newer version");
-  }
   if (!isLocal) {
     await checkPrograms(context);
     await checkAccount(context);

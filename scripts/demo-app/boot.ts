@@ -23,7 +23,6 @@ let environment = process.env;
 let isInterrupted = false;
 
 async function main(): Promise<void> {
-  cli.checkCanDeploy();
   fallBackToProvider5();
   environment = { ...terraformEnvironment(), ...cli.variables, CI: "true" };
   copyExample();
@@ -91,11 +90,11 @@ async function show(): Promise<void> {
   );
   const { task } = await observe();
 
-  say(`4. Set the agents' flag gc_delay in a rolling update: ${cli.name} deploy`);
+  say(`4. Set the agents' flag gc_delay in a rolling update: cdktn deploy`);
   editStack("ClusterNetwork,", "ClusterNetwork, Duration,");
   editStack("resources:", "flags: { gcDelay: Duration.days(2) }, resources:");
   setActivity("Updating one machine after the other");
-  await local(["run", "--", cli.name, "deploy", "--auto-approve"]);
+  await local(["run", "--", "cdktn", "deploy", "--auto-approve"]);
   setActivity(undefined);
   const flags = `for host in ${HOSTS.join(" ")}; do curl -fsS $host:5051/flags | grep -o '"gc_delay": *"2days"' | sed "s/^/$host runs with /" | grep . || exit; done`;
   process.stdout.write(await onMachine(HOSTS[0], flags));

@@ -3,17 +3,13 @@ import { once } from "events";
 import { createWriteStream, readFileSync } from "fs";
 import { join } from "path";
 import { createInterface } from "readline";
-import { satisfies } from "semver";
 import { setActivity } from "../embedded-aws/activity";
 import { PROJECT } from "../embedded-aws/folders";
-import { SetupError } from "../embedded-aws/setup-error";
 
 export const SIGNALS = ["SIGINT", "SIGTERM", "SIGHUP"] as const;
 
-/** Runs the command line of CDK for Terraform in one folder. Shows progress, and logs all other output. */
+/** Runs `cdktn` in one folder. Shows progress, and logs all other output. */
 export class CdkCli {
-  /** `cdktn` does not support older versions of Node.js, and `cdktf` cannot deploy with versions after 22. */
-  public readonly name = satisfies(process.version, ">=22.19") ? "cdktn" : "cdktf";
   public readonly log: string;
 
   /** Settings that keep the CLI off the network, and out of the home folder. */
@@ -26,21 +22,9 @@ export class CdkCli {
     this.variables = { DISABLE_VERSION_CHECK: "1", CDKTF_HOME: join(folder, "home"), CDKTF_DISABLE_PLUGIN_CACHE_ENV: "1" };
   }
 
-  /** cdktf starts Terraform through a compiled module, which exists only for some platforms and versions of Node.js. */
-  public checkCanDeploy(): void {
-    try {
-      if (this.name === "cdktf") {
-        // eslint-disable-next-line @typescript-eslint/no-require-imports
-        require("@cdktf/node-pty-prebuilt-multiarch");
-      }
-    } catch {
-      throw new SetupError(`cdktf cannot start Terraform with Node.js ${process.versions.node}; install Node.js 22.19 or later`);
-    }
-  }
-
   public async run(environment: NodeJS.ProcessEnv, ...args: string[]): Promise<void> {
     const log = createWriteStream(this.log, { flags: "a" });
-    const child = spawn(process.execPath, [join(PROJECT, "node_modules/.bin", this.name), ...args, "--no-color"], {
+    const child = spawn(process.execPath, [join(PROJECT, "node_modules/.bin/cdktn"), ...args, "--no-color"], {
       cwd: this.folder,
       env: {
         ...environment,
@@ -61,7 +45,7 @@ export class CdkCli {
     SIGNALS.forEach((signal) => process.on(signal, interrupt));
     const exit = once(child, "exit") as Promise<[number | null]>;
     child.stderr.pipe(log, { end: false });
-    const progress = new Progress(`${this.name} ${args[0]}`);
+    const progress = new Progress(`cdktn ${args[0]}`);
     for await (const line of createInterface(child.stdout)) {
       log.write(`${line}\n`);
       progress.follow(line);
@@ -72,7 +56,7 @@ export class CdkCli {
     progress.end();
     if (this.wasInterrupted || status !== 0) {
       const tail = readFileSync(this.log, "utf8").trimEnd().split("\n").slice(-40).join("\n");
-      throw new Error(this.wasInterrupted ? "interrupted" : `${this.name} ${args[0]} failed:\n${tail}`);
+      throw new Error(this.wasInterrupted ? "interrupted" : `cdktn ${args[0]} failed:\n${tail}`);
     }
   }
 }

@@ -65,7 +65,7 @@ async function synthesize(): Promise<string[]> {
   );
   const hasTerraform = missingFor(terraformProgram).length === 0;
   writeFileSync(join(DEPLOYMENT, "cdktf.json"), JSON.stringify({ ...settings, app, output: undefined }));
-  announce(`Synthesizing ${NAME}: ${cli.name} synth`, process.stdout);
+  announce(`Synthesizing ${NAME}: cdktn synth`, process.stdout);
   const terraform = hasTerraform ? terraformEnvironment([]) : process.env;
   await cli.run({ ...terraform, ...UNATTENDED }, "synth");
   return stackTexts(DEPLOYMENT);
@@ -80,7 +80,6 @@ function needsProvider5(stacks: readonly Stack[]): boolean {
 /** @throws SetupError if the stacks cannot be deployed on this computer */
 function setUp(stacks: readonly Stack[]): void {
   checkIsolation(stacks, DEPLOYMENT);
-  cli.checkCanDeploy();
   terraformEnvironment(providersOf(stacks));
   pythonWithMoto();
 }
@@ -96,7 +95,7 @@ async function deploy(stacks: readonly Stack[], cluster: SynthesizedCluster): Pr
     // Locking providers for other platforms needs the registry. High parallelism helps because Terraform mostly waits for AWS.
     const options = ["*", "--auto-approve", "--skip-synth", "--skip-provider-lock", "--terraform-parallelism=50"];
     announce(
-      `Deploying ${NAME} to an emulated AWS, whose machines do not boot: ${cli.name} deploy (log: ${relative(PROJECT, cli.log)})`,
+      `Deploying ${NAME} to an emulated AWS, whose machines do not boot: cdktn deploy (log: ${relative(PROJECT, cli.log)})`,
       process.stdout,
     );
     try {

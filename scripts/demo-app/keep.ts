@@ -17,7 +17,7 @@ export async function keepRunning(cli: CdkCli, environment: NodeJS.ProcessEnv, p
   writeFileSync(launcher, launcherText(cli.folder, { ...environment, ...cli.variables }), { mode: 0o755 });
   addCommand(cli.folder);
   const commands = deploymentCommands(stackNamesIn(join(cli.folder, DEFAULT_OUTPUT))).map(
-    (words) => `  "$emulated" ${cli.name} ${words} --skip-provider-lock`,
+    (words) => `  "$emulated" cdktn ${words} --skip-provider-lock`,
   );
   const interrupted = new Promise((resolve) => SIGNALS.forEach((signal) => process.once(signal, resolve)));
   process.stdout

@@ -6,17 +6,22 @@ import { announce } from "./activity";
 import { EMULATED_AWS, makeOnce, PROJECT, WORK } from "./folders";
 import { lastLine, SetupError } from "./setup-error";
 
-/** Distributions optimize their build, which runs almost twice as fast as one of pyenv. */
-export const SYSTEM_PYTHON = "/usr/bin/python3";
+/** The oldest supported version. Checkov needs packages that have no build for the next one. */
+export const PYTHON_VERSION = readFileSync(join(PROJECT, ".python-version"), "utf8").trim();
 
-/** The command of a Python that can run moto. */
-function findPython(): string {
-  const suitable = "import sys, venv, ensurepip; sys.exit(sys.version_info < (3, 10))";
-  const python = [SYSTEM_PYTHON, "python3", "python"].find((command) => spawnSync(command, ["-c", suitable]).status === 0);
-  if (python === undefined) {
-    throw new SetupError("Python 3.10 or later with venv is not installed");
+/** The path of a Python for the project's tools. */
+export function findPython(): string {
+  const script = `import sys, venv, ensurepip; print(sys.executable); sys.exit(sys.version_info < (${PYTHON_VERSION.replace(".", ", ")}))`;
+  // pyenv chooses by the current folder, which differs between callers.
+  const ask = (command: string) => spawnSync(command, ["-c", script], { cwd: PROJECT, encoding: "utf8" });
+  const found = [`python${PYTHON_VERSION}`, "python3", "python"]
+    .values()
+    .map(ask)
+    .find(({ status }) => status === 0);
+  if (found === undefined) {
+    throw new SetupError(`Python ${PYTHON_VERSION} or later with venv is not installed`);
   }
-  return python;
+  return found.stdout.trim();
 }
 
 /** A Python with moto. */
@@ -26,7 +31,7 @@ export function pythonWithMoto(): string {
 
 /** A Python with the packages of a requirements file. Its virtual environment is created on first use. */
 export function pythonWith(requirements: string): string {
-  const version = createHash("sha256").update(readFileSync(requirements)).digest("hex").slice(0, 8);
+  const version = createHash("sha256").update(PYTHON_VERSION).update(readFileSync(requirements)).digest("hex").slice(0, 8);
   const environment = join(WORK, "venv", version);
   makeOnce(environment, (draft) => install(draft, requirements));
   return join(environment, "bin", "python");

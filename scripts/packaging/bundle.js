@@ -54,7 +54,7 @@ const TYPE_NAMES = `for (const [name, value] of Object.entries(module.exports)) 
 `;
 
 /** @type {import("esbuild").BuildOptions & { metafile: true }} */
-const COMMON = { absWorkingDir: ROOT, bundle: true, metafile: true, platform: "node", target: "node20" };
+const COMMON = { absWorkingDir: ROOT, bundle: true, metafile: true, platform: "node", target: "node26" };
 
 /** @type {() => Promise<string[]>} Returns the paths of the sources. */
 async function bundleLibrary() {

@@ -5,7 +5,7 @@ import { tmpdir } from "os";
 import { join } from "path";
 import { jsii, name, version } from "../../package.json";
 import { PROJECT } from "../embedded-aws/folders";
-import { pythonWith } from "../embedded-aws/python";
+import { PYTHON_VERSION, pythonWith } from "../embedded-aws/python";
 import { storePackages } from "./store-packages";
 
 const MODULE = jsii.targets.python.module;
@@ -39,7 +39,14 @@ function buildWheel(python: string, draft: string): void {
   process.stderr.write(`Building ${WHEEL}\n`);
   run("node_modules/.bin/jsii-pacmak", "--targets=python", "--code-only", "--no-npmignore", `--outdir=${draft}`);
   addCommandAndManual(join(draft, "python"), join(draft, ARCHIVE));
+  requirePython(join(draft, "python/setup.py"));
   run(python, "-m", "build", "--wheel", "--no-isolation", `--outdir=${draft}`, join(draft, "python"));
+}
+
+/** jsii would allow versions that no test runs. */
+function requirePython(setupFile: string): void {
+  const text = readFileSync(setupFile, "utf8").replace(/(?<="python_requires": ")[^"]*/, `>=${PYTHON_VERSION}`);
+  writeFileSync(setupFile, text.replaceAll(/^ *"Programming Language :: Python :: 3\.\d+",\n/gm, ""));
 }
 
 /** Unpacks the npm package into the generated Python project, and replaces jsii's script with one that runs the command from there. */

@@ -39,7 +39,7 @@ async function bundleStepPrograms(outdir) {
     bundle: true,
     metafile: true,
     platform: "node",
-    target: "node20",
+    target: "node26",
     plugins: [withoutPrograms],
   });
   return Object.keys(metafile.inputs);

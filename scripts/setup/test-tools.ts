@@ -2,14 +2,13 @@ import { execFile, execFileSync, spawnSync } from "child_process";
 import { mkdirSync, symlinkSync } from "fs";
 import { delimiter, join } from "path";
 import { promisify } from "util";
-import { NEWEST_NODE, nodeProgram, OLDEST_NODE, README_NODE } from "../../test/support/package/node-versions";
-import { pythonNamed } from "../../test/support/programs/pythons";
+import { pythonNamed, SYSTEM_PYTHON } from "../../test/support/programs/pythons";
 import { providerFolder } from "../../test/support/terraform/terraform-providers";
 import { announce } from "../embedded-aws/activity";
 import { condaPackage } from "../embedded-aws/conda";
 import { makeOnce, PROJECT, WORK } from "../embedded-aws/folders";
-import { pythonWithMoto, SYSTEM_PYTHON } from "../embedded-aws/python";
-import { missingFor, SetupError } from "../embedded-aws/setup-error";
+import { pythonWithMoto } from "../embedded-aws/python";
+import { SetupError } from "../embedded-aws/setup-error";
 import { terraformProgram } from "../embedded-aws/terraform";
 import { terraformEnvironment } from "../embedded-aws/terraform-environment";
 
@@ -54,25 +53,11 @@ export async function setUpTools({ isWhole, isAboveQuick }: SetUpOptions): Promi
     process.env.PATH += `${delimiter}${join(condaPackage("python", "2.7"), "bin")}`;
   }
   if (isWhole) {
-    [OLDEST_NODE, README_NODE, NEWEST_NODE].forEach((version) => nodeProgram(version));
     providerFolder();
   }
   // The build writes a file of lib, which tests read.
   await library?.();
   return { machineImages: async () => images?.() };
-}
-
-/**
- * Installs `NEWEST_NODE`, in which the tests need a quarter less time, and returns its path. If the installation fails, prints the
- * reason, and returns the path of the running Node.js.
- */
-export function fastestNode(): string {
-  const [reason] = missingFor(() => nodeProgram(NEWEST_NODE));
-  if (reason !== undefined) {
-    announce(`Running the tests in Node.js ${process.versions.node} instead of ${NEWEST_NODE}: ${reason}`);
-    return process.execPath;
-  }
-  return nodeProgram(NEWEST_NODE);
 }
 
 /** Starts a script. Returns a function that waits for its end, and throws if it has failed. */

@@ -4,7 +4,7 @@ const { availableParallelism } = require("node:os");
 const { join } = require("node:path");
 const { parseArgs } = require("node:util");
 const { filesOf, pathOf } = require("../../test/levels");
-const { fastestNode, setUpTools } = require("../setup/test-tools");
+const { setUpTools } = require("../setup/test-tools");
 const { clearCpuLog, CPU_LOG } = require("./cpu-log");
 const { howToRepeat, seedOf } = require("./seeds");
 const { select } = require("./selection");
@@ -37,9 +37,6 @@ async function main() {
     if (level === firstAboveQuick) {
       await machineImages().catch(({ message }) => run.fail("the machines' images", message));
     }
-    // The top level tests the library, and measures it, in the installed Node.js.
-    const usesInstalledNode = level === "full" || (level === "quick" && values.all === true);
-    run.node = usesInstalledNode ? process.execPath : fastestNode();
     const args = [
       `--selectProjects=${level}`,
       `--maxWorkers=${availableParallelism() * WORKERS_PER_CORE[level]}`,

@@ -29,8 +29,3 @@ function compiled(filename) {
 
 mkdirSync(CACHE, { recursive: true });
 require.extensions[".ts"] = (module, filename) => module._compile(compiled(filename), filename);
-
-// This package has only ES modules, which Node.js cannot require before 20.19.
-const loadScript = require.extensions[".js"];
-require.extensions[".js"] = (module, filename) =>
-  (filename.includes("/@exodus/bytes/") ? require.extensions[".ts"] : loadScript)(module, filename);

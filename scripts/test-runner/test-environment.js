@@ -15,11 +15,6 @@ process.env.MESOS_CONSTRUCTS_EARLY_CHECK = "off";
 // test/support/terraform/secrets-step.ts runs the real step for secrets.
 process.env.JSII_NODE = join(__dirname, "node-for-steps");
 
-// Jest may run in a newer Node.js (see main.js). The programs that tests start get the installed one, unless they ask for jest's.
-// `process.version` stays that of jest.
-process.env.JEST_NODE_PATH = process.execPath;
-process.execPath = process.env.INSTALLED_NODE ?? process.execPath;
-
 // Fake servers share the event loop with their clients. After a long synthesis, the overdue timer of an idle connection would
 // close it just as the client sends its next request. So only clients close idle connections.
 subscribe("http.server.request.start", ({ server }) => {

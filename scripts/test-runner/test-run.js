@@ -35,8 +35,6 @@ class TestRun {
   #repeated = [];
   /** @type {string[]} A line for each run of jest. */
   times = [];
-  /** The path of the Node.js that runs jest. */
-  node = process.execPath;
 
   /**
    * @param {string} root the project's folder
@@ -92,9 +90,9 @@ class TestRun {
     const file = join(this.root, ".work", `jest-${process.pid}.json`);
     mkdirSync(join(this.root, ".work"), { recursive: true });
     const begun = Date.now();
-    const options = { cwd: this.root, stdio: this.stdio, env: { ...process.env, INSTALLED_NODE: process.execPath } };
+    const options = { cwd: this.root, stdio: this.stdio };
     const { status } = spawnSync(
-      this.node,
+      process.execPath,
       ["node_modules/.bin/jest", "--ci", "--json", `--outputFile=${file}`, ...args],
       options,
     );

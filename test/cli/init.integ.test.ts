@@ -17,9 +17,9 @@ import { loadModule, runIn, runProject } from "../support/projects/run-project";
 
 const LONGEST_NAME = "a".repeat(24);
 const CHOICES = { name: "prod", region: "eu-west-1" };
-const FILES = projectFiles(CHOICES, libraryPackage, "v22.19.0");
+const FILES = projectFiles(CHOICES, libraryPackage);
 
-const synthesize = (choices: Choices) => runProject(projectFiles(choices, libraryPackage, process.version));
+const synthesize = (choices: Choices) => runProject(projectFiles(choices, libraryPackage));
 
 test.each([
   ["trial", []],
@@ -44,28 +44,24 @@ test.each(["ap-southeast-2", "eu-north-1", "il-central-1", "us-gov-west-1"])("ac
   expect(() => checkChoices({ name: LONGEST_NAME, region })).not.toThrow();
 });
 
-test.each([
-  ["v20.9.0", "cdktf"],
-  ["v22.18.0", "cdktf"],
-  ["v22.19.0", "cdktn"],
-])("with Node.js %s, installs %s, says so, and lists the scripts that use it", (version, cdk) => {
-  const manifest = projectFiles(CHOICES, libraryPackage, version)["package.json"];
+test("installs cdktn, says so, and lists the scripts that use it", () => {
+  const manifest = projectFiles(CHOICES, libraryPackage)["package.json"];
   const { scripts, devDependencies } = JSON.parse(manifest);
-  const printed = nextSteps(CHOICES, version);
+  const printed = nextSteps(CHOICES);
 
-  expect(devDependencies).toHaveProperty(`${cdk}-cli`);
-  expect(new Set(JSON.stringify(scripts).match(/cdkt[nf]/g))).toEqual(new Set([cdk]));
-  expect(printed).toContain(`The scripts use ${cdk},`);
+  expect(devDependencies).toHaveProperty("cdktn-cli");
+  expect(new Set(JSON.stringify(scripts).match(/cdkt[nf]/g))).toEqual(new Set(["cdktn"]));
+  expect(printed).toContain("The scripts use cdktn,");
   expect(printed.match(/(?<=npm (run )?)(?!run)\w+/g)?.sort()).toEqual(Object.keys(scripts).sort());
 });
 
 describe("the last output", () => {
   test("names check before the deployment", () => {
-    expect(nextSteps(CHOICES, process.version)).toMatch(/npm run synth [^]*\.\/mesos check [^]*npm run deploy /);
+    expect(nextSteps(CHOICES)).toMatch(/npm run synth [^]*\.\/mesos check [^]*npm run deploy /);
   });
 
   test("does not say that one edit makes production out of a deployed trial", () => {
-    expect(nextSteps({ ...CHOICES, trial: true }, process.version)).toMatch(
+    expect(nextSteps({ ...CHOICES, trial: true })).toMatch(
       /set trial to false in main.ts before you deploy.*\n.*production\.md#grow-a-trial/,
     );
   });
@@ -73,7 +69,7 @@ describe("the last output", () => {
 
 describe("a team's project", () => {
   const choices = { ...CHOICES, team: "search" };
-  const files = projectFiles(choices, libraryPackage, process.version);
+  const files = projectFiles(choices, libraryPackage);
 
   test("imports the cluster, and has a test that shows its application", () => {
     const { folder, output, stacks } = runProject(files);
@@ -90,7 +86,7 @@ describe("a team's project", () => {
   });
 
   test("has nothing of a cluster's project, and lists its scripts", () => {
-    const printed = nextSteps(choices, process.version);
+    const printed = nextSteps(choices);
 
     expect(JSON.stringify(files) + printed).not.toMatch(/machines|hello|cost|trial/i);
     expect(printed.match(/(?<=npm (run )?)(?!run)\w+/g)?.sort()).toEqual(

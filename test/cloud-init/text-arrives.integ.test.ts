@@ -1,10 +1,11 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { parse } from "yaml";
 import { renderCloudConfig } from "../../lib/cloud-init/render";
 import { mergeRoles } from "../../lib/machine/merge";
 import { OperatingSystem } from "../../lib/machine/operating-system";
 import { readByPyYaml } from "../support/formats/py-yaml";
 import { anyText } from "../support/inputs/text";
+import { sample } from "../support/sample";
 import { machineOf } from "../support/stacks/one-machine";
 
 interface Written {
@@ -56,8 +57,8 @@ const WHOLE = [
   "{",
 ];
 
-test("passes any text unchanged (yaml)", () => {
-  fc.assert(
+test("passes any text unchanged (yaml)", async () => {
+  await fc.assert(
     fc.property(fc.array(anyText, { maxLength: 4 }), (contents) => {
       const config = parse(withFiles(contents), { version: "1.1" });
       expect(written(config)).toEqual(contents);
@@ -79,8 +80,8 @@ test("keeps readable text readable", () => {
   expect(text).not.toContain("b64");
 });
 
-test("writes no character that PyYAML 3.11 (Ubuntu 16.04) rejects", () => {
-  fc.assert(
+test("writes no character that PyYAML 3.11 (Ubuntu 16.04) rejects", async () => {
+  await fc.assert(
     fc.property(anyText, (content) => {
       // NON_PRINTABLE in its reader.py
       // eslint-disable-next-line no-control-regex -- control characters are what it looks for
@@ -91,7 +92,7 @@ test("writes no character that PyYAML 3.11 (Ubuntu 16.04) rejects", () => {
 
 describe("PyYAML, which cloud-init reads with,", () => {
   test("reads any text unchanged", () => {
-    const documents = [WHOLE, ...fc.sample(fc.array(anyText, { minLength: 5, maxLength: 5 }), 120)];
+    const documents = [WHOLE, ...sample(fc.array(anyText, { minLength: 5, maxLength: 5 }), 120)];
     const read = readByPyYaml(documents.map(withFiles));
     for (const [index, contents] of documents.entries()) {
       expect(read[index]).not.toHaveProperty("error");
@@ -104,7 +105,7 @@ describe("PyYAML, which cloud-init reads with,", () => {
       fc.constantFrom("on", "no", "null", "123", "0755", "0x1f", "1e3", "2001-12-14"),
       fc.stringMatching(/^[0-9a-f]([0-9e-]{0,8}[0-9])?$/),
     );
-    const names = fc.sample(label, 200);
+    const names = sample(label, 200);
     const documents = names.map((hostname) =>
       renderCloudConfig(
         mergeRoles("Stack/n", OperatingSystem.DEBIAN_12, { hostname, fqdn: `${hostname}.1`, privateIp: "10.0.0.1" }, []),

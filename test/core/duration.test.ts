@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { Duration } from "../../lib/core";
 
 const NANOSECONDS: Record<string, number> = {
@@ -27,16 +27,16 @@ function nanosecondsInMesos(text: string): number {
 
 const wholeMilliseconds = fc.oneof(fc.nat(10_000_000), fc.integer({ min: 0, max: 9_223_372_036_854 }));
 
-test("writes whole milliseconds that Mesos reads exactly", () => {
-  fc.assert(
+test("writes whole milliseconds that Mesos reads exactly", async () => {
+  await fc.assert(
     fc.property(wholeMilliseconds, (amount) => {
       expect(nanosecondsInMesos(Duration.milliseconds(amount).toMesos())).toBe(amount * 1e6);
     }),
   );
 });
 
-test("writes fractions that Mesos reads to the nanosecond", () => {
-  fc.assert(
+test("writes fractions that Mesos reads to the nanosecond", async () => {
+  await fc.assert(
     fc.property(fc.double({ min: 0, max: 1e9, noNaN: true }), (amount) => {
       const read = nanosecondsInMesos(Duration.milliseconds(amount).toMesos());
       expect(Math.abs(read - amount * 1e6)).toBeLessThanOrEqual(Math.max(1, amount * 1e6 * 1e-14));
@@ -69,8 +69,8 @@ test("converts between units", () => {
   expect(Duration.milliseconds(1500).toSeconds()).toBe(1.5);
 });
 
-test("rounds binary fractions to whole milliseconds", () => {
-  fc.assert(
+test("rounds binary fractions to whole milliseconds", async () => {
+  await fc.assert(
     fc.property(fc.nat(10_000_000), (milliseconds) => {
       expect(Duration.seconds(milliseconds / 1000).toMilliseconds()).toBe(milliseconds);
     }),

@@ -1,11 +1,11 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { mapTexts } from "../../lib/core/plain-object";
 
 describe("mapTexts", () => {
   const marked = (text: string) => `<${text}>`;
 
-  test("converts the texts of any JSON value, and keeps its keys and their order", () => {
-    fc.assert(
+  test("converts the texts of any JSON value, and keeps its keys and their order", async () => {
+    await fc.assert(
       fc.property(fc.json(), (json) => {
         const expected = JSON.parse(json, (_, value) => (typeof value === "string" ? marked(value) : value));
         expect(JSON.stringify(mapTexts(JSON.parse(json), marked))).toBe(JSON.stringify(expected));

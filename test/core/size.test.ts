@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { Size } from "../../lib/core";
 
 /** stout's bytes.hpp: digits, then a unit in any case; no fractions. */
@@ -27,8 +27,8 @@ const bytes = fc.oneof(
   fc.nat(5000).map((n) => n * 1024 ** 4),
 );
 
-test("writes sizes that Mesos and the JVM read exactly", () => {
-  fc.assert(
+test("writes sizes that Mesos and the JVM read exactly", async () => {
+  await fc.assert(
     fc.property(bytes, (amount) => {
       expect(bytesInMesos(Size.bytes(amount).toMesos())).toBe(amount);
       expect(bytesInJvm(Size.bytes(amount).toJvm())).toBe(amount);

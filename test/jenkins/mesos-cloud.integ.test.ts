@@ -1,9 +1,10 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { parse } from "yaml";
 import { Duration, JenkinsAgentMode, JenkinsAgentNetworking, OperatingSystem, Size } from "../../lib";
 import { FIRST_CONFIGURATION } from "../../lib/jenkins/controller/start-scripts";
 import { xmlDocument } from "../../lib/machine/files/xml";
 import { readXml, XmlNode } from "../support/formats/py-xml";
+import { sample } from "../support/sample";
 import { fileOf, fragment, model, pluginsFor } from "./models";
 
 /** Contains a character that XML escapes. */
@@ -199,7 +200,7 @@ describe("XML for Jenkins", () => {
 
   test("preserves text with special characters", () => {
     const text = fc.string({ unit: fc.constantFrom(..."<>&\"'a ]ä€😀\\$".split(/(?:)/u)), minLength: 1, maxLength: 20 });
-    const texts = fc.sample(text, 200);
+    const texts = sample(text, 200);
     const documents = texts.map((content) => xmlDocument({ name: "a", content, class: content }));
     expect(readXml(documents).map((node) => node.text)).toEqual(texts);
     expect(readXml(documents).map(({ attributes }) => attributes.class)).toEqual(texts);

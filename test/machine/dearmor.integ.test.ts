@@ -1,8 +1,9 @@
 import { spawnSync } from "child_process";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { dearmor } from "../../lib/machine/software/repository-files";
 import { describeUnless } from "../support/describe-unless";
 import { armored, KEY } from "../support/keys/signing-key";
+import { sample } from "../support/sample";
 import { missingTools } from "../support/tools";
 
 const binary = (text: string) => Buffer.from(dearmor(text), "base64");
@@ -15,8 +16,8 @@ const style = fc.record({
 });
 const bytes = fc.uint8Array({ minLength: 1, maxLength: 400 }).map((array) => Buffer.from(array));
 
-test("returns the binary form of an armored key", () => {
-  fc.assert(
+test("returns the binary form of an armored key", async () => {
+  await fc.assert(
     fc.property(bytes, style, (key, how) => {
       expect(binary(armored(key, how))).toEqual(key);
     }),
@@ -36,9 +37,10 @@ describeUnless(missingTools("gpg"), "gpg --dearmor", () => {
   test.each([
     ["a real key", KEY],
     // gpg requires the checksum, which is optional in the standard.
-    ...fc
-      .sample(fc.tuple(bytes, style), 10)
-      .map(([key, how], index) => [`random bytes ${index + 1}`, armored(key, { ...how, checksum: true })]),
+    ...sample(fc.tuple(bytes, style), 10).map(([key, how], index) => [
+      `random bytes ${index + 1}`,
+      armored(key, { ...how, checksum: true }),
+    ]),
   ])("returns the same for %s", (_, text) => {
     const { stdout, status } = spawnSync("gpg", ["--dearmor"], { input: text });
     expect(status).toBe(0);

@@ -1,13 +1,14 @@
 import { execFileSync } from "child_process";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { environmentAssignments, javaProperties, shellVariables, shellQuote } from "../../lib/machine/files/formats";
 import { describeUnless } from "../support/describe-unless";
 import { missingSystemdReader, readBySystemd, sourcedByBash } from "../support/formats/environment-file";
 import { readProperties } from "../support/formats/java-properties";
 import { anyText } from "../support/inputs/text";
+import { sample } from "../support/sample";
 
-test("writes values that java.util.Properties reads unchanged", () => {
-  fc.assert(
+test("writes values that java.util.Properties reads unchanged", async () => {
+  await fc.assert(
     fc.property(fc.array(anyText, { maxLength: 5 }), (values) => {
       const entries = values.map((value, index) => [`key.${index}`, value] as const);
       expect(readProperties(javaProperties(entries))).toEqual(Object.fromEntries(entries));
@@ -29,7 +30,7 @@ test("writes properties in the given order", () => {
 const shellText = anyText.filter((text) => !text.includes("\0"));
 
 test("quotes words and assignments so that a shell reads them unchanged", () => {
-  const words = fc.sample(shellText, 200);
+  const words = sample(shellText, 200);
   const script = `for word in ${words.map(shellQuote).join(" ")}; do printf '%s\\000' "$word"; done`;
   expect(execFileSync("sh", ["-c", script], { encoding: "utf8" }).split("\0").slice(0, -1)).toEqual(words);
 
@@ -57,7 +58,7 @@ describeUnless(missingSystemdReader, "files of variables", () => {
   };
 
   test("contain values that shells and systemd read unchanged", () => {
-    const values = fc.sample(anyText.filter(fits), 500);
+    const values = sample(anyText.filter(fits), 500);
     const entries = values.map((value, index) => [`V${index}`, value] as const);
     const text = environmentAssignments("Test", entries);
     expect(sourcedByBash(text)).toEqual(Object.fromEntries(entries));

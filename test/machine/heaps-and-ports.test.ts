@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { Size } from "../../lib";
 import { Heap, MachineFragment } from "../../lib/machine/machine-fragment";
 import { mergeRoles } from "../../lib/machine/merge";
@@ -59,9 +59,9 @@ describe("two services on one port", () => {
     expect(machine(ports("a", 65_535, 1024), ports("b", 65_535))).toThrow("for example 1025,");
   });
 
-  test("always get a valid suggestion", () => {
+  test("always get a valid suggestion", async () => {
     const port = fc.oneof(fc.integer({ min: 8078, max: 8084 }), fc.integer({ min: 65_533, max: 65_535 }));
-    fc.assert(
+    await fc.assert(
       fc.property(fc.uniqueArray(port, { minLength: 1, maxLength: 9 }), fc.nat(), (taken, pick) => {
         const clash = taken[pick % taken.length];
         let advice = 0;

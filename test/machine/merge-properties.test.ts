@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { renderCloudConfig } from "../../lib/cloud-init/render";
 import { MachineFragment } from "../../lib/machine/machine-fragment";
 import { mergeRoles } from "../../lib/machine/merge";
@@ -42,8 +42,8 @@ const permuted = fc
 
 const system = fc.constantFrom(...ALL_SYSTEMS.filter((os) => os.packageFormat === "apt"));
 
-test("does not depend on the order of roles and declarations", () => {
-  fc.assert(
+test("does not depend on the order of roles and declarations", async () => {
+  await fc.assert(
     fc.property(system, permuted, (os, [roles, others]) => {
       const reversed = others.map((f) =>
         Object.fromEntries(Object.entries(f).map(([noun, items]) => [noun, [...(items ?? [])].reverse()])),
@@ -62,8 +62,8 @@ test("does not depend on the order of roles and declarations", () => {
   );
 });
 
-test("ignores repeated declarations", () => {
-  fc.assert(
+test("ignores repeated declarations", async () => {
+  await fc.assert(
     fc.property(system, fc.array(fragment, { minLength: 1, maxLength: 4 }), fc.nat(), (os, fragments, pick) => {
       const roles = fragments.map((f, i) => ({ name: `Stack/${i}`, configure: () => f }));
       const again = { name: "Stack/again", configure: () => fragments[pick % fragments.length] };
@@ -72,8 +72,8 @@ test("ignores repeated declarations", () => {
   );
 });
 
-test("names the roles, the machine, and the file if two roles differ", () => {
-  fc.assert(
+test("names the roles, the machine, and the file if two roles differ", async () => {
+  await fc.assert(
     fc.property(fc.array(text, { minLength: 2, maxLength: 4 }), fc.nat(), fc.nat(), (contents, one, other) => {
       const [first, second] = [one % contents.length, other % contents.length].sort((a, b) => a - b);
       fc.pre(first !== second);

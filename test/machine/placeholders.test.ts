@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { placeholder, hasTerraformReference, fillPlaceholders, volumeIdPlaceholder } from "../../lib/machine/placeholders";
 import { anyText } from "../support/inputs/text";
 
@@ -18,8 +18,8 @@ test("does not replace placeholders inside inserted text", () => {
   );
 });
 
-test("finds no placeholders in users' texts", () => {
-  fc.assert(
+test("finds no placeholders in users' texts", async () => {
+  await fc.assert(
     fc.property(anyText, (text) => {
       expect(fillPlaceholders(text, () => "wrong")).toBe(text);
       expect(hasTerraformReference(text)).toBe(false);

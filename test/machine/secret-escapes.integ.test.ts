@@ -1,7 +1,7 @@
 import { existsSync, readFileSync, writeFileSync } from "fs";
 import { userInfo } from "os";
 import { join } from "path";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { SecretFile, SecretText } from "../../lib/machine/machine-fragment";
 import { Secret } from "../../lib/machine/secrets/secret";
 import { writeSecretFiles } from "../fakes/secrets/write-secret-files";
@@ -10,6 +10,7 @@ import { missingSystemdReader, readBySystemd, sourcedByBash } from "../support/f
 import { missingJaasReader, readByJava } from "../support/formats/jaas";
 import { anyText } from "../support/inputs/text";
 import { pythonNamed, pythonPath, PYTHONS } from "../support/programs/pythons";
+import { sample } from "../support/sample";
 import { inFolder, output } from "../support/tools";
 
 const READ_XML =
@@ -30,17 +31,15 @@ const inMarathonZkUrl = /^[ -?A-~]+$/;
 /** Samples for each property. One run of Python writes all of them, because its start takes longer than the work. */
 const SAMPLES = 10;
 const texts = (allowed: RegExp): string[] =>
-  fc
-    .sample(
-      fc.array(
-        anyText.filter((text) => allowed.test(text)),
-        { minLength: 1, maxLength: 30 },
-      ),
-      SAMPLES,
-    )
-    .flat();
+  sample(
+    fc.array(
+      anyText.filter((text) => allowed.test(text)),
+      { minLength: 1, maxLength: 30 },
+    ),
+    SAMPLES,
+  ).flat();
 const passwords = (allowed: RegExp): string[] =>
-  fc.sample(
+  sample(
     fc.string({ minLength: 1, maxLength: 40 }).filter((text) => allowed.test(text)),
     SAMPLES,
   );

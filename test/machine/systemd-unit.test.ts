@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { systemdUnit } from "../../lib/machine/files/formats";
 import { readUnit } from "../support/formats/unit-file";
 
@@ -16,8 +16,8 @@ test("writes sections and settings in the given order", () => {
 const name = fc.stringMatching(/^[A-Z][A-Za-z]{0,8}$/);
 const value = fc.oneof(fc.stringMatching(/^[!-[\]-~]([ -[\]-~]{0,20}[!-[\]-~])?$/), fc.nat(), fc.boolean());
 
-test("writes settings that systemd reads unchanged", () => {
-  fc.assert(
+test("writes settings that systemd reads unchanged", async () => {
+  await fc.assert(
     fc.property(fc.dictionary(name, fc.dictionary(name, value, { minKeys: 1 }), { minKeys: 1 }), (sections) => {
       const expected = Object.entries(sections).map(([section, settings]) => [
         section,

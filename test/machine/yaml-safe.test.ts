@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { renderCloudConfig } from "../../lib/cloud-init/render";
 import { isYamlSafe } from "../../lib/machine/files/formats";
 import { OperatingSystem } from "../../lib/machine/operating-system";
@@ -30,8 +30,8 @@ test.each([
   expect(isYamlSafe(text)).toBe(false);
 });
 
-test("passes the text of a machine through Terraform unchanged, even in quotes", () => {
-  fc.assert(
+test("passes the text of a machine through Terraform unchanged, even in quotes", async () => {
+  await fc.assert(
     fc.property(fc.array(anyText, { maxLength: 3 }), (contents) => {
       const files = contents.map((content, i) => ({ path: `/${i}`, content }));
       const text = renderCloudConfig(machineOf(OperatingSystem.DEBIAN_12, { files }));

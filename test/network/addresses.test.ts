@@ -1,5 +1,5 @@
 import { Fn, Testing, TerraformOutput, Token } from "cdktf";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { splitCidr, reverseName, reverseZoneName } from "../../lib/network/addresses";
 import { checkSourceBlock, parseAddress, parseCidrBlock } from "../../lib/network/cidr";
 import { newStack } from "./stack";
@@ -14,8 +14,8 @@ const aNetwork = (shortest: number, longest: number) =>
   });
 
 describe("blocks of a VPC", () => {
-  test("divide it into 16 equal parts", () => {
-    fc.assert(
+  test("divide it into 16 equal parts", async () => {
+    await fc.assert(
       fc.property(aNetwork(16, 24), ({ start, length, size }) => {
         expect(splitCidr(`${toText(start)}/${length}`)).toEqual(
           Array.from({ length: 16 }, (_, index) => `${toText(start + (index * size) / 16)}/${length + 4}`),
@@ -36,8 +36,8 @@ describe("blocks of a VPC", () => {
 });
 
 describe("names in reverse DNS", () => {
-  test("reverse the octets of a literal", () => {
-    fc.assert(
+  test("reverse the octets of a literal", async () => {
+    await fc.assert(
       fc.property(anAddress, (number) => {
         const octets = toText(number).split(".");
         expect(reverseName(octets.join("."))).toBe(`${octets[3]}.${octets[2]}.${octets[1]}.${octets[0]}.in-addr.arpa`);
@@ -45,8 +45,8 @@ describe("names in reverse DNS", () => {
     );
   });
 
-  test("end with the zone of every block that contains the address", () => {
-    fc.assert(
+  test("end with the zone of every block that contains the address", async () => {
+    await fc.assert(
       fc.property(aNetwork(16, 28), fc.nat(), ({ start, length, size }, offset) => {
         const name = reverseName(toText(start + (offset % size)));
         expect(name.endsWith(`.${reverseZoneName(`${toText(start)}/${length}`)}`)).toBe(true);

@@ -1,5 +1,5 @@
 import { ref, TerraformStack, Token } from "cdktf";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { HostArchitecture, MachineAccess, MachineImage, NodeGroup, OperatingSystem, Secret, Size } from "../../lib";
 import { MachineFragment } from "../../lib/machine/machine-fragment";
 import { placeholder } from "../../lib/machine/placeholders";
@@ -254,10 +254,10 @@ describe("existing hosts are an error", () => {
     expect(make({ hosts: [{ hostname: "a", address }] })).toThrow("address must be reachable from other machines");
   });
 
-  test("if a host name is not an RFC 1123 label", () => {
+  test("if a host name is not an RFC 1123 label", async () => {
     const isLabel = (text: string) => /^(?!-)[a-z0-9-]{1,63}(?<!-)$/.test(text);
     const characters = fc.constantFrom(..."abcz019-_.A é");
-    fc.assert(
+    await fc.assert(
       fc.property(fc.string({ unit: characters, minLength: 1, maxLength: 70 }), (hostname) => {
         const making = make({ hosts: [{ hostname, address: "10.10.0.1" }] });
         if (isLabel(hostname)) {

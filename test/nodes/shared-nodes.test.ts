@@ -1,5 +1,5 @@
 import { TerraformStack } from "cdktf";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import {
   ClusterSecurity,
   INamedNodes,
@@ -154,8 +154,8 @@ const apart: Layout = {
   agentsLast: false,
 };
 
-test("shared machines never cause a dependency cycle", () => {
-  fc.assert(
+test("shared machines never cause a dependency cycle", async () => {
+  await fc.assert(
     fc.property(LAYOUTS, (layout) => {
       expect(cycleIn(make(layout))).toBeUndefined();
     }),

@@ -38,7 +38,7 @@ test.each<[string, (scope: Construct) => unknown]>([
 });
 
 test("the error names each alias of the guide", () => {
-  const aliases = read("docs/upgrading.md").match(/"[^"]+": "npm:[^"]+"/g) ?? [];
+  const aliases = read("docs/upgrading.md").match(/"[^"]+": "npm:@?cdktn[^"]+"/g) ?? [];
   expect(aliases).toHaveLength(2);
   aliases.forEach((alias) => expect(() => newNetwork(stackOf())).toThrow(alias));
 });

@@ -5,7 +5,6 @@ import { PROJECT, WORK } from "../../scripts/embedded-aws/folders";
 import { terraformEnvironment } from "../../scripts/embedded-aws/terraform-environment";
 import { read } from "../support/manual";
 import { TIMEOUT } from "../support/package/installed-package";
-import { README_NODE, withNode } from "../support/package/node-versions";
 import { PythonProject } from "../support/package/release";
 import { demo } from "../support/projects/demo";
 import { temporaryFolder } from "../support/tools";
@@ -44,7 +43,7 @@ describe("with the guide's app", () => {
   beforeAll(() => write("main.py", GUIDES_APP));
 
   test("cdktn deploys to the emulated AWS", async () => {
-    const { status, output, errors } = await demo([project.folder], withNode(README_NODE));
+    const { status, output, errors } = await demo([project.folder]);
     expect({ status, errors }).toEqual({ status: 0, errors: [] });
     expect(output).toMatch(/read back from the emulated AWS[^]*mesos-master\/cluster +my-cluster\n/);
     expect(read("outputs.txt", join(WORK, "demo", basename(project.folder)))).toContain(`"version" = "${version}"`);

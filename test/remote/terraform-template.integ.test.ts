@@ -1,9 +1,10 @@
 import { gunzipSync } from "zlib";
 import { TerraformLocal, TerraformStack, Testing } from "cdktf";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { placeholder } from "../../lib/machine/placeholders";
 import { lazyTemplate, quotedTemplate, renderTemplate } from "../../lib/terraform/template";
 import { transportableText } from "../support/inputs/text";
+import { sample } from "../support/sample";
 import { synthesized, TOKEN } from "../support/terraform/references";
 import { appliedOutputs } from "../support/terraform/terraform-outputs";
 
@@ -63,7 +64,7 @@ const join = (some: readonly Case[]) =>
 const allShort = [...short, ...join(short), ...join(join(short))];
 
 describe("Terraform", () => {
-  const samples = [...allShort, ...fc.sample(cases, 300)];
+  const samples = [...allShort, ...sample(cases, 300)];
   const forms = (form: (text: string) => string) => samples.map(({ text }) => synthesized(form(text)));
   let applied: Record<string, string[]> = {};
 

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { Duration, Size } from "../../lib/core";
 import { SettingDefinition, PublicSetting } from "../../lib/settings/flag-entry";
 import { renderValue } from "../../lib/settings/render-value";
@@ -33,8 +33,8 @@ describe("amounts in a unit", () => {
     );
   });
 
-  test("does not change the amount", () => {
-    fc.assert(
+  test("does not change the amount", async () => {
+    await fc.assert(
       fc.property(fc.integer({ min: 0, max: 10 ** 9 }), (amount) => {
         expect(Number(render({ type: "duration", unit: "ms" }, Duration.milliseconds(amount)))).toBe(amount);
         expect(Number(render({ type: "duration", unit: "secs" }, Duration.seconds(amount)))).toBe(amount);

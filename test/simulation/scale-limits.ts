@@ -1,6 +1,5 @@
 import { execFileSync } from "child_process";
 import { PROJECT } from "../../scripts/embedded-aws/folders";
-import { JEST_NODE_PATH } from "../support/package/node-versions";
 import type { Workloads } from "./scale";
 
 /** Checks pools of every size with the same limits, which are linear in the agents and the steps. */
@@ -12,7 +11,7 @@ export function describeScale(agents: number, batchSize: number): void {
     // The simulation replaces the clock and the child processes of its whole process.
     const env = { ...process.env, AGENTS: String(agents), BATCH_SIZE: String(batchSize) };
     const args = ["-r", "./scripts/test-runner/require-typescript", "test/simulation/scale.ts"];
-    workloads = JSON.parse(execFileSync(JEST_NODE_PATH, args, { cwd: PROJECT, env, encoding: "utf8" }));
+    workloads = JSON.parse(execFileSync(process.execPath, args, { cwd: PROJECT, env, encoding: "utf8" }));
   });
 
   describe(`with ${agents} agents in batches of ${batchSize}`, () => {

@@ -1,9 +1,10 @@
 // Synthesis and the plan must refuse everything that the guard on the machines would refuse.
 import { Testing } from "cdktf";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import * as mesos from "../../lib";
 import { newStack, Synthesized } from "../support/cluster";
 import { PYTHONS } from "../support/programs/pythons";
+import { sample } from "../support/sample";
 import { clusterForTeams, documentOf, SECRETS, SHOP, verdictsOf } from "../support/stacks/team-machine";
 import { evaluate } from "../support/terraform/evaluate";
 
@@ -123,7 +124,7 @@ interface Case {
 /** Each value alone, and random combinations. */
 function casesOf(isJob: boolean, choices: Choices, count: number): Case[] {
   const single = Object.entries(choices).flatMap(([name, values]) => oneOf(name, values));
-  const combined = fc.sample(fc.array(fc.constantFrom(...single), { minLength: 2, maxLength: 4 }), count);
+  const combined = sample(fc.array(fc.constantFrom(...single), { minLength: 2, maxLength: 4 }), count);
   return [...single, ...combined.map((each) => Object.assign({}, ...each))].map((options) => ({ isJob, options }));
 }
 

@@ -1,7 +1,8 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { MAX_REQUEST_BYTES, MAX_REQUEST_CHARACTERS, MAX_REQUEST_SECONDS } from "../../lib/contracts/teams/request";
 import RELEASED from "../released/team-requests.json";
 import { PYTHONS } from "../support/programs/pythons";
+import { sample } from "../support/sample";
 import { applicationRequest, encoded, jobRequest, SECRETS, shopShare, verdictsOf } from "../support/stacks/team-machine";
 import { escapesOf } from "./share-oracle";
 
@@ -136,7 +137,7 @@ const EDIT = fc.oneof(
   { weight: 5, arbitrary: fc.constantFrom(...LISTED) },
   { weight: 1, arbitrary: fc.tuple(fc.constantFrom(...Object.keys(EDITS)), fc.jsonValue({ maxDepth: 2 })) },
 );
-const RANDOM = fc.sample(fc.tuple(fc.constantFrom(...BASES), fc.array(EDIT, { minLength: 2, maxLength: 4 })), 3000);
+const RANDOM = sample(fc.tuple(fc.constantFrom(...BASES), fc.array(EDIT, { minLength: 2, maxLength: 4 })), 3000);
 const REQUESTS = [
   ...BASES.flatMap((base) => LISTED.map((edit) => edited(base, [edit]))),
   ...RANDOM.map(([base, edits]) => edited(base, edits)),

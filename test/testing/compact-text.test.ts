@@ -1,5 +1,5 @@
 import { Testing } from "cdktf";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { SynthesizedCluster } from "../../lib";
 import { compacted } from "../../lib/testing/printing/compact-text";
 import { expandText } from "../support/formats/expand-text";
@@ -73,7 +73,7 @@ test("a large machine that differs too much appears in full", () => {
   expect(compactLines(lines)).toEqual(lines);
 });
 
-test("hostile texts expand to exactly their original", () => {
+test("hostile texts expand to exactly their original", async () => {
   const word = fc.constantFrom(
     ...[
       "a",
@@ -111,7 +111,7 @@ test("hostile texts expand to exactly their original", () => {
   const edits = fc.array(fc.tuple(fc.nat(30), fc.nat(2), fc.array(line, { maxLength: 2 })), { maxLength: 3 });
   const blocks = fc.array(fc.tuple(heading, edits), { minLength: 2, maxLength: 8 });
   let references = 0;
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(line, { minLength: 20, maxLength: 40 }), blocks, (common, copies) => {
       const lines = copies.flatMap(([first, changes]) => {
         const copy = [...common];

@@ -1,7 +1,7 @@
 import { readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { Testing } from "cdktf";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { NodeGroup, SynthesizedCluster, ZooKeeperEnsemble } from "../../lib";
 import { Fixtures } from "../support/api/samples";
 import { allPlaces, Place } from "../support/api/slots";
@@ -21,7 +21,7 @@ const ONLY_IN_A_DIGEST = /\.adoptedSettings\b.*\.kmsKeyArn$/;
 
 const PLACES = new Map(allPlaces().map((place) => [place.label, place]));
 
-test("a property that changes the stack changes the snapshot", () => {
+test("a property that changes the stack changes the snapshot", async () => {
   const all = [...PLACES.keys()].filter((label) => !ONLY_IN_A_DIGEST.test(label));
   const sample = (labels: string[], size: number) => fc.subarray(labels, { minLength: size, maxLength: size });
   const chosen =
@@ -45,7 +45,7 @@ test("a property that changes the stack changes the snapshot", () => {
     // Values that are all refused would pass the rest. About two thirds of the places accept two of them.
     expect(results.filter((result) => result === "shown").length).toBeGreaterThan(labels.length / 5);
   });
-  fc.assert(property, { numRuns: 1 });
+  await fc.assert(property, { numRuns: 1 });
 });
 
 /** Tries values until two stacks differ, and compares their snapshots. */

@@ -1,6 +1,6 @@
 import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { SynthesizedCluster } from "../../lib/testing";
 import { Goldens } from "../support/golden";
 import { applyPatch, patchOf } from "../support/golden/patch";
@@ -80,7 +80,7 @@ test("finds a text that no machine has", () => {
   expect(new Goldens(golden).outdatedFiles()).toEqual(["texts/unused"]);
 });
 
-test("a patch gives the exact text, also if lines repeat", () => {
+test("a patch gives the exact text, also if lines repeat", async () => {
   const lines = fc.array(fc.constantFrom("", "a", "+b", "-c", " d"), { maxLength: 20 });
-  fc.assert(fc.property(lines, lines, (base, text) => void expect(applyPatch(base, patchOf(base, text))).toEqual(text)));
+  await fc.assert(fc.property(lines, lines, (base, text) => void expect(applyPatch(base, patchOf(base, text))).toEqual(text)));
 });

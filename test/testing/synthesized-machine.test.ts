@@ -1,7 +1,7 @@
 import { mkdtempSync, readFileSync, rmSync } from "fs";
 import { tmpdir } from "os";
 import { join } from "path";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { renderCloudConfig } from "../../lib/cloud-init/render";
 import { MachineFragment } from "../../lib/machine/machine-fragment";
 import { mergeRoles } from "../../lib/machine/merge";
@@ -85,11 +85,11 @@ test("reads the declarations of a role from its user data", () => {
   });
 });
 
-test("reads any text, and binary files as base64", () => {
+test("reads any text, and binary files as base64", async () => {
   const text = fc.string({
     unit: fc.constantFrom("$", "{", "%", '"', "'", ":", "#", " ", "\n", "\t", "a", "\u00fc", "\u0001", "\u2028"),
   });
-  fc.assert(
+  await fc.assert(
     fc.property(text, (content) => {
       expect(machineOf({ files: [{ path: "/f", content }] }).file("/f")).toMatchObject({ content, base64: false });
     }),

@@ -1,5 +1,5 @@
 import { ref, Token } from "cdktf";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { placeholder } from "../../lib/machine/placeholders";
 import { quotedTemplate, renderTemplate } from "../../lib/terraform/template";
 import { argumentParts, joinParts, TemplatePart, templateParts } from "../../lib/testing/terraform-template";
@@ -33,8 +33,8 @@ function expectedText(parts: readonly (string | number)[]): string {
   return parts.map((part) => (typeof part === "number" ? show(EXPRESSIONS[part]) : part)).join("");
 }
 
-test("reads any template that the library writes", () => {
-  fc.assert(
+test("reads any template that the library writes", async () => {
+  await fc.assert(
     fc.property(pieces, (parts) => {
       const template = synthesized(renderTemplate(written(parts), token));
       expect(joinParts(templateParts(template), show)).toBe(expectedText(parts));
@@ -42,8 +42,8 @@ test("reads any template that the library writes", () => {
   );
 });
 
-test("reads any template in a function call that the library writes", () => {
-  fc.assert(
+test("reads any template in a function call that the library writes", async () => {
+  await fc.assert(
     fc.property(pieces, (parts) => {
       const template = `\${base64gzip(${synthesized(quotedTemplate(written(parts), token))})}`;
       expect(joinParts(argumentParts("base64gzip", template) as TemplatePart[], show)).toBe(expectedText(parts));

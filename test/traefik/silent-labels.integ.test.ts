@@ -1,11 +1,12 @@
 import { TerraformStack } from "cdktf";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { MarathonApplication, SynthesizedCluster } from "../../lib";
 import { flagWarnings } from "../../lib/traefik/configuration/flag-checks";
 import { Definitions } from "../../lib/traefik/labels/label-definitions";
 import { Synthesized, warnings } from "../support/cluster";
 import { describeUnless } from "../support/describe-unless";
 import { eventually } from "../support/eventually";
+import { sample } from "../support/sample";
 import { missingForTraefik, realTraefik } from "../support/services/real-traefik";
 import { scriptIn } from "../support/steps/run-step";
 import { Application, PUBLIC_HTTPS, published } from "./published";
@@ -180,7 +181,7 @@ const APPLICATION = fc.record({
   services: fc.array(fc.tuple(name, someOf(SERVICE)), { maxLength: 2 }),
 });
 
-const APPLICATIONS = fc.sample(APPLICATION, CASES).map(({ kind, defined, used = defined[0], router, services }, index) => {
+const APPLICATIONS = sample(APPLICATION, CASES).map(({ kind, defined, used = defined[0], router, services }, index) => {
   const host = kind === "public" ? `a${index}.apps.example.com` : `a${index}.marathon`;
   const labels = below(`middlewares.${defined[0]}`, { ...defined[1], ...defined[2] });
   const byHand = [
@@ -216,7 +217,7 @@ describeUnless(missingForTraefik(), "the real Traefik 2.11", () => {
     realTraefik();
     const http = await freePorts(4);
     const props = { publicHttps: PUBLIC_HTTPS, httpPort: http, apiPort: http + 1 };
-    const candidates: Options = Object.assign({}, ...fc.sample(section(FLAGS), 3));
+    const candidates: Options = Object.assign({}, ...sample(section(FLAGS), 3));
     const extraFlags = silentFlags(candidates);
     const { stack, marathon } = published([], { ...props, extraFlags });
     const accepted = APPLICATIONS.filter(({ application }) => {

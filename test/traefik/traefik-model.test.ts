@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { Duration, Secret, TraefikLogLevel } from "../../lib";
 import { healthPath } from "../../lib/traefik/traefik-model";
 import { TraefikDiscoveryProps } from "../../lib/traefik/traefik-props";
@@ -108,9 +108,9 @@ describe("a domain", () => {
     expect(() => domain(`${long}b`)).toThrow(/domain must be a lowercase DNS name of at most 189 characters/);
   });
 
-  test("never hides the names of the machines", () => {
+  test("never hides the names of the machines", async () => {
     const label = fc.stringMatching(/^[a-z][a-z0-9]{0,5}$/);
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(label, { minLength: 1, maxLength: 4 }), fc.nat(3), (labels, cut) => {
         const parent = labels.slice(Math.min(cut, labels.length - 1)).join(".");
         expect(() => domain(parent, labels.join("."))).toThrow(/must not hide the existing names in /);

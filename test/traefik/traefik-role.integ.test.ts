@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { Duration, OperatingSystem, Secret, TraefikLogLevel } from "../../lib";
 import { TraefikDiscoveryProps } from "../../lib/traefik/traefik-props";
 import { describeUnless } from "../support/describe-unless";
@@ -149,12 +149,12 @@ describeUnless(missingTomllib, "traefik.toml", () => {
     expect(read("1.2.3", settings)).toMatchObject({ marathon: { dialerTimeout: 60, keepAlive: 10 } });
   });
 
-  test("escapes all user names and passwords", () => {
+  test("escapes all user names and passwords", async () => {
     const user = fc.stringMatching(/^[!-9;-~¡-ſ]{1,10}$/);
     const credentials = fc.array(fc.record({ user, password: fc.string({ unit: "grapheme", minLength: 1, maxLength: 20 }) }), {
       minLength: 50,
     });
-    fc.assert(
+    await fc.assert(
       fc.property(credentials, (all) => {
         const texts = all.map(({ user: name, password }) =>
           tomlOf(traefik("1.7.34", { basicAuth: { user: name, password: Secret.unsafePlainText(password) } })),

@@ -1,7 +1,8 @@
 /** @needs TRAEFIK_1 */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { TraefikDiscoveryProps } from "../../lib";
 import { eventually } from "../support/eventually";
+import { sample } from "../support/sample";
 import { answer, freePorts, get, LoopbackCluster, RunningApplication } from "./running-traefik";
 import { fragment, traefik, trustingClients } from "./traefik";
 
@@ -95,7 +96,7 @@ describe("the real Traefik 1.7", () => {
         .map((all) => Object.fromEntries(all.map(([name, part, value]) => [`traefik.${name.replace("NAME", part)}`, value]))),
       ports: fc.constant([await cluster.task("a"), await cluster.task("b")]),
     });
-    const groups = fc.sample(fc.uniqueArray(application, { selector: ({ id }) => id }), CASES);
+    const groups = sample(fc.uniqueArray(application, { selector: ({ id }) => id }), CASES);
     while (groups.length > 0) {
       await show(groups.splice(0, 10).flatMap((group, index) => group.map((each) => ({ ...each, id: `/${index}${each.id}` }))));
     }

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { quorumOf } from "../../lib/contracts/voters/members";
 import { checkVoters } from "../../lib/zookeeper/quorum";
 
@@ -7,8 +7,8 @@ const check =
   () =>
     checkVoters("Stack/Zk", "ZooKeeper members", members, { isEvenAllowed, whenEven: "`allowEvenSize`" });
 
-test("a quorum is the smallest majority", () => {
-  fc.assert(
+test("a quorum is the smallest majority", async () => {
+  await fc.assert(
     fc.property(fc.constantFrom(1, 3, 5, 7, 9), (members) => {
       const quorum = quorumOf(members);
       expect(quorum).toBeGreaterThan(members / 2);
@@ -17,8 +17,8 @@ test("a quorum is the smallest majority", () => {
   );
 });
 
-test("any two quorums overlap, and a quorum tolerates as many failures as possible", () => {
-  fc.assert(
+test("any two quorums overlap, and a quorum tolerates as many failures as possible", async () => {
+  await fc.assert(
     fc.property(fc.integer({ min: 1, max: 9 }), (members) => {
       const quorum = quorumOf(members);
       expect(quorum + quorum).toBeGreaterThan(members);

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { Duration, Size } from "../../lib/core";
 import { ZooKeeperEnsembleProps } from "../../lib/zookeeper/zookeeper-ensemble";
 import { ensemble } from "../support/stacks/ensemble";
@@ -151,11 +151,11 @@ test.each([0, 2, 4, 11])("rejects %p members", (size) => {
   expect(() => ensemble({}, size)).toThrow("[Stack/Zk] the number of ZooKeeper members must be odd and at most 9");
 });
 
-test("assigns the given IDs in order, and rejects duplicates", () => {
+test("assigns the given IDs in order, and rejects duplicates", async () => {
   const ids = fc
     .constantFrom(1, 3, 5, 7, 9)
     .chain((n) => fc.array(fc.integer({ min: 1, max: 255 }), { minLength: n, maxLength: n }));
-  fc.assert(
+  await fc.assert(
     fc.property(ids, (myIds) => {
       if (new Set(myIds).size < myIds.length) {
         expect(() => ensemble({ myIds }, myIds.length)).toThrow("myIds must be unique");

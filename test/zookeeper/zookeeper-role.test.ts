@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { Duration, Size } from "../../lib/core";
 import { mergeRoles } from "../../lib/machine/merge";
 import { OperatingSystem } from "../../lib/machine/operating-system";
@@ -74,11 +74,11 @@ test("leaving members have no weight and are not in the connect string", () => {
   expect(model.connectString).toBe([1, 3, 4].map((n) => `zk-${n}.mesos.example.internal:2181`).join(","));
 });
 
-test("all members have the same zoo.cfg, which lists each by its myid", () => {
+test("all members have the same zoo.cfg, which lists each by its myid", async () => {
   const members = fc
     .constantFrom(1, 3, 5, 7, 9)
     .chain((size) => fc.uniqueArray(fc.integer({ min: 1, max: 255 }), { minLength: size, maxLength: size }));
-  fc.assert(
+  await fc.assert(
     fc.property(members, (myIds) => {
       const model = ensemble({ myIds }, myIds.length);
       const texts = model.members.map(({ hostname }) => file(model, "zoo.cfg", hostname));

@@ -59,7 +59,7 @@ async function init(folder: string, choices: Choices): Promise<void> {
   checkChoices(choices);
 
   const library = ownLibrary();
-  const texts = projectFiles(choices, library, process.version);
+  const texts = projectFiles(choices, library);
   checkFolder(folder, Object.keys(texts));
   const files = { ...texts, ...(await missingArchive(folder, library)) };
 
@@ -67,5 +67,5 @@ async function init(folder: string, choices: Choices): Promise<void> {
   print(`Wrote ${Object.keys(files).length} files. Your stack is in main.ts.`);
 
   await install(folder);
-  print(nextSteps(choices, process.version));
+  print(nextSteps(choices));
 }

@@ -1,10 +1,12 @@
 import { LAUNCHER } from "../../launcher";
-import { cdkFor, CDKTN_NODE, MACHINES_OUTPUT } from "../../scaffold/scaffold";
+import { MACHINES_OUTPUT } from "../../scaffold/scaffold";
 import { columns } from "../../terminal/output";
 import { Choices, MONTHLY_DOLLARS } from "./choices";
 
 /** The project has the manual only inside the library's package. */
 const PACKAGE = "node_modules/mesos-constructs";
+
+const INSTALLED_CDK = "The scripts use cdktn, the command of CDK Terrain, which is installed in the project.";
 
 const COMMANDS = [
   ["npm test", "compare the cluster with its snapshot"],
@@ -21,11 +23,11 @@ const COMMANDS = [
 ];
 
 /** The last output of the command. */
-export function nextSteps(choices: Choices, nodeVersion: string): string {
-  return choices.team === undefined ? clusterSteps(choices, nodeVersion) : teamSteps(choices.team, choices, nodeVersion);
+export function nextSteps(choices: Choices): string {
+  return choices.team === undefined ? clusterSteps(choices) : teamSteps(choices.team, choices);
 }
 
-function teamSteps(team: string, { name, region }: Choices, nodeVersion: string): string {
+function teamSteps(team: string, { name, region }: Choices): string {
   const commands = columns([
     ["npm test", "compare the applications and jobs with their snapshot"],
     ["npm run synth", "write the Terraform stack into cdktf.out"],
@@ -41,7 +43,7 @@ The project of the team ${team} for ${name} in ${region} is ready. Commit it, in
 
 ${commands.map((line) => `  ${line}`).join("\n")}
 
-${installedCdk(nodeVersion)}
+${INSTALLED_CDK}
 
 To deploy, you need Terraform, the AWS CLI, and credentials with the team's policy, which the platform creates.
 
@@ -49,7 +51,7 @@ Terraform's state will be the file terraform.${team}.tfstate, which git ignores.
 If several people or a pipeline deploy, add a backend such as S3Backend first.`;
 }
 
-function clusterSteps({ name, region, trial }: Choices, nodeVersion: string): string {
+function clusterSteps({ name, region, trial }: Choices): string {
   const commands = columns(COMMANDS).map((line) => `  ${line}`);
   const cost = trial
     ? `On AWS, this trial size costs about ${MONTHLY_DOLLARS.trial} US dollars a month, plus traffic and monitoring.\n` +
@@ -63,17 +65,10 @@ The project for ${name} in ${region} is ready. Commit it, including the .tgz fil
 
 ${commands.join("\n")}
 
-${installedCdk(nodeVersion)}
+${INSTALLED_CDK}
 
 Terraform's state will be the file terraform.${name}.tfstate, which git ignores.
 Keep it safe, or add a backend such as S3Backend before you deploy. A team needs a backend.
 
 ${cost}`;
-}
-
-function installedCdk(nodeVersion: string): string {
-  return cdkFor(nodeVersion) === "cdktn"
-    ? "The scripts use cdktn, the command of CDK Terrain, which is installed in the project."
-    : `The scripts use cdktf, because its successor cdktn needs Node.js ${CDKTN_NODE}, and you have ${nodeVersion}.\n` +
-        `Before you upgrade Node.js, see ${PACKAGE}/docs/upgrading.md#move-to-cdk-terrain.`;
 }

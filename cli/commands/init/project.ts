@@ -1,4 +1,4 @@
-import { cdkFor, LibraryPackage, scaffold } from "../../scaffold/scaffold";
+import { LibraryPackage, scaffold, SCRIPTS } from "../../scaffold/scaffold";
 import { Choices, MONTHLY_DOLLARS } from "./choices";
 import { teamFiles } from "./team-project";
 
@@ -33,18 +33,17 @@ with Server(("", int(os.environ["PORT0"])), Handler) as server:
 `;
 
 /** The texts of a new project, by file name. */
-export function projectFiles(choices: Choices, library: LibraryPackage, nodeVersion: string): Record<string, string> {
+export function projectFiles(choices: Choices, library: LibraryPackage): Record<string, string> {
   if (choices.team !== undefined) {
-    return teamFiles(choices.team, choices, library, nodeVersion);
+    return teamFiles(choices.team, choices, library);
   }
 
-  const cdk = cdkFor(nodeVersion);
-  const scripts = { cost: `${cdk} synth && ${library.name} cost` };
+  const scripts = { cost: `${SCRIPTS.synth} && ${library.name} cost` };
 
   return {
     "main.ts": mainText(choices),
     "hello.py": SERVER,
-    ...scaffold(choices.name, library, { cdk, imports: ["@cdktf/provider-aws", "cdktf"], scripts }),
+    ...scaffold(choices.name, library, { imports: ["@cdktf/provider-aws", "cdktf"], scripts }),
   };
 }
 

@@ -1,4 +1,4 @@
-import { cdkFor, LibraryPackage, scaffold } from "../../scaffold/scaffold";
+import { LibraryPackage, scaffold } from "../../scaffold/scaffold";
 import { Choices } from "./choices";
 
 const TEST = `import { SynthesizedCluster } from "mesos-constructs";
@@ -17,8 +17,8 @@ test("the warnings", () => {
 `;
 
 /** The texts of a team's new project, by file name. */
-export function teamFiles(team: string, choices: Choices, library: LibraryPackage, nodeVersion: string): Record<string, string> {
-  const options = { cdk: cdkFor(nodeVersion), imports: ["@cdktf/provider-aws", "cdktf"], hasMachines: false };
+export function teamFiles(team: string, choices: Choices, library: LibraryPackage): Record<string, string> {
+  const options = { imports: ["@cdktf/provider-aws", "cdktf"], hasMachines: false };
   return { "main.ts": mainText(team, choices), ...scaffold(team, library, options), "main.test.ts": TEST };
 }
 

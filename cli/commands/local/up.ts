@@ -1,7 +1,6 @@
 import { realpathSync, statSync } from "node:fs";
 import { setTimeout } from "node:timers/promises";
 import { stripVTControlCharacters } from "node:util";
-import { satisfies } from "semver";
 import { Failure } from "../../failure";
 import { BARE_COMMAND, LOCAL } from "../../launcher";
 import { tryProcess } from "../../subprocess/subprocess";
@@ -89,11 +88,8 @@ function folderOf(path: string): string {
   return realpathSync(path);
 }
 
-/** `cdktn` does not support older versions of Node.js. */
 function cdkOf(workspace: Workspace): string {
-  const found = (satisfies(process.version, ">=22.19") ? ["cdktn", "cdktf"] : ["cdktf", "cdktn"]).find((name) =>
-    workspace.find(name),
-  );
+  const found = ["cdktn", "cdktf"].find((name) => workspace.find(name));
   if (found === undefined) {
     throw new Failure(
       `cdktn is not installed in ${workspace.project}`,

@@ -98,7 +98,7 @@ def separate_routes(apps, options):
                 continue
             name = normalized(app["id"] + (segment and "-service-" + segment))
             wanted = labels.get(BACKEND, "")
-            route = dict(app, tasks=tasks, labels=route_labels(app, segment, labels, options), owner=app["id"], wanted=wanted)
+            route = dict(app, tasks=tasks, labels=route_labels(app, segment, labels, options), owner=app["id"], wanted=wanted)  # type: Json
 
             backend = normalized("backend" + (wanted or "-" + name))
             while backend in pools and not may_share(route, pools[backend]):

@@ -3,14 +3,14 @@ import { once } from "events";
 import { mkdirSync, writeFileSync } from "fs";
 import { join } from "path";
 import { projectFiles } from "../../../cli/commands/init/project";
+import { cdkScripts } from "../../../lib/core/project-scripts";
 import libraryPackage from "../../../package.json";
 import { PROJECT } from "../../../scripts/embedded-aws/folders";
 import { terraformEnvironment } from "../../../scripts/embedded-aws/terraform-environment";
-import { README_NODE, withNode } from "../../support/package/node-versions";
 import { output, temporaryFolder } from "../../support/tools";
 
 const BUNDLE = "build/cli/deploy.js";
-const FILES = projectFiles({ name: "prod", region: "eu-west-1" }, libraryPackage, README_NODE);
+const FILES = projectFiles({ name: "prod", region: "eu-west-1" }, libraryPackage);
 const SCRIPT: string = JSON.parse(FILES["package.json"]).scripts.deploy;
 
 /** A stack whose only step fails as a release does. */
@@ -86,9 +86,8 @@ describe("with several stacks", () => {
     expect(ended).toEqual({ status: 1, text: `synth\nmesos-constructs: nothing was deployed, because the app ${error}\n` });
   });
 
-  test("a project for Node.js 20 does the same with cdktf", async () => {
-    const files = projectFiles({ name: "prod", region: "eu-west-1" }, libraryPackage, "v20.20.0");
-    const script = JSON.parse(files["package.json"]).scripts.deploy;
+  test("a project with cdktf does the same", async () => {
+    const script = cdkScripts("cdktf").deploy;
     const ended = await start(`${script} staging`, 'echo "${0##*/} $*"; [ "$1" != deploy ] || exit 3').ended;
 
     expect(ended).toEqual({
@@ -146,7 +145,7 @@ test("with real cdktn and Terraform, a failed release ends with its cause, and w
   writeFileSync(join(folder, "main.js"), APP);
   writeFileSync(join(folder, "cdktf.json"), FILES["cdktf.json"]);
   const code = `case $1 in synth) node --no-deprecation main.js ;; deploy) exec "${PROJECT}/node_modules/.bin/cdktn" "$@" ;; esac`;
-  const env = { ...terraformEnvironment(), ...withNode(README_NODE), DISABLE_VERSION_CHECK: "1", CDKTF_OUTDIR: "cdktf.out" };
+  const env = { ...terraformEnvironment(), DISABLE_VERSION_CHECK: "1", CDKTF_OUTDIR: "cdktf.out" };
   const { status, text } = await start(`${SCRIPT} --auto-approve`, code, env).ended;
 
   expect(text).toContain("Plan: 1 to add");

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { Layout, MovingWorld } from "../../fakes/membership/moving-world";
 import { IS_LONG_RUN } from "../../support/long-run";
 import { temporaryFolder } from "../../support/tools";
@@ -101,7 +101,7 @@ test("no interruption allows two quorums or loses the majority, and a later run 
       expect(world.voters).toEqual(before);
     }
   };
-  await fc.assert(fc.asyncProperty(fc.tuple(size, size), fc.boolean(), failures, fc.boolean(), run), {
+  await fc.assert(fc.property(fc.tuple(size, size), fc.boolean(), failures, fc.boolean(), run), {
     numRuns: IS_LONG_RUN ? 300 : 12,
   });
 });

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { planText } from "../../../cli/commands/reconfigure/plan";
 import { electionsOfResize } from "../../../cli/voters/election-counts";
 import { nextStage, onlyIn, stagesTo, withoutRemoval } from "../../../cli/voters/steps";
@@ -57,11 +57,11 @@ test("the model finds the jumps that lose data", () => {
   expect(() => expectSafe(stageOf("ZooKeeper", [1, 2, 3]), stageOf("ZooKeeper", [1, 2, 3, 4]))).not.toThrow();
 });
 
-test("no step allows two disjoint quorums or loses the majority, also if the goal changes after each interruption", () => {
+test("no step allows two disjoint quorums or loses the majority, also if the goal changes after each interruption", async () => {
   const runs = fc.array(fc.record({ goal: NUMBERS, steps: fc.nat(12), leader: fc.integer({ min: 1, max: 9 }) }), {
     maxLength: 4,
   });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.constantFrom(...KINDS), NUMBERS, runs, NUMBERS, (kind, first, interrupted, last) => {
       let now = stageOf(kind, first);
       for (const { goal, steps, leader } of [...interrupted, { goal: last, steps: 30, leader: 1 }]) {
@@ -78,8 +78,8 @@ test("no step allows two disjoint quorums or loses the majority, also if the goa
   );
 });
 
-test("a revert drops a removal that has not happened, and is safe with the settings of both earlier stages", () => {
-  fc.assert(
+test("a revert drops a removal that has not happened, and is safe with the settings of both earlier stages", async () => {
+  await fc.assert(
     fc.property(fc.constantFrom(...KINDS), NUMBERS, NUMBERS, (kind, first, last) => {
       const start = stageOf(kind, first);
       const stages = [start, ...stagesTo(stageOf(kind, last), start)];
@@ -98,8 +98,8 @@ test("a revert drops a removal that has not happened, and is safe with the setti
   );
 });
 
-test("no step reverses the order of two machines, wherever the goal has its new ones", () => {
-  fc.assert(
+test("no step reverses the order of two machines, wherever the goal has its new ones", async () => {
+  await fc.assert(
     fc.property(fc.constantFrom(...KINDS), NUMBERS, NUMBERS, (kind, first, last) => {
       const [start, goal] = [first, last].map((numbers) => stageOf(kind, [...numbers].sort()));
       const stages = [start, ...stagesTo(goal, start)];
@@ -110,8 +110,8 @@ test("no step reverses the order of two machines, wherever the goal has its new 
   );
 });
 
-test("new members come before old ones leave, leaders leave last, and clients get one new list", () => {
-  fc.assert(
+test("new members come before old ones leave, leaders leave last, and clients get one new list", async () => {
+  await fc.assert(
     fc.property(fc.constantFrom(...KINDS), NUMBERS, NUMBERS, (kind, first, last) => {
       const [start, goal] = [stageOf(kind, first), stageOf(kind, last)];
       const stages = [start, ...stagesTo(goal, start, [start.machines[0]])];

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { Cluster } from "../../../cli/cluster/cluster";
 import { NoAnswer } from "../../../cli/health/reading";
 import { Lock } from "../../../cli/operation/lock";
@@ -96,7 +96,7 @@ test.each([
   ["an expired lock", abandon],
 ])("at most one of three runs takes %s, in any order of their calls and with lost answers", (_, prepare) => {
   const cluster = new Cluster([], []);
-  const race = fc.asyncProperty(fc.scheduler(), fc.infiniteStream(fc.nat(4)), async (scheduler, dice) => {
+  const race = fc.property(fc.scheduler(), fc.iterator(fc.nat(4), { minLength: Infinity }), async (scheduler, dice) => {
     prepare();
     let isRacing = false;
     const around: Around = async (args, call) => {

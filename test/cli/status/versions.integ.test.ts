@@ -1,11 +1,12 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { compareDebian, compareRpm, matchesPattern } from "../../../cli/software/versions";
 import { describeUnless } from "../../support/describe-unless";
+import { sample } from "../../support/sample";
 import { missingTools, output } from "../../support/tools";
 
 const part = fc.string({ unit: fc.constantFrom("0", "1", "9", "10", ".", "a", "Z", "+", "~"), maxLength: 4 });
 const versions = fc.tuple(fc.constantFrom("", "", "5:"), part, part).map(([epoch, a, b]) => `${epoch}1${a}-1${b}`);
-const pairs = fc.sample(fc.tuple(versions, versions), 300);
+const pairs = sample(fc.tuple(versions, versions), 300);
 
 describeUnless(missingTools("dpkg", "rpm"), "the order of versions", () => {
   test("is that of dpkg", () => {

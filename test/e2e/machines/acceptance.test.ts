@@ -5,7 +5,6 @@ import { CHECKS } from "../../../scripts/acceptance-app/checks";
 import { FakeDownloads } from "../../fakes/vendors/fake-downloads";
 import { describeMachines } from "../../support/machine";
 import { mesosDebs } from "../../support/machine/mesos-debs";
-import { README_NODE, withNode } from "../../support/package/node-versions";
 import { AcceptanceRun } from "../../support/projects/acceptance";
 import { realTraefikRelease } from "../../support/services/real-traefik";
 import { FASTER_TERRAFORM } from "../../support/terraform/terraform";
@@ -30,7 +29,6 @@ describeMachines("scripts/acceptance local", () => {
     const args = ["local", "--debian", "--packages", packages.folder, `--time-limit=${TIME_LIMIT_MINUTES}`, "--yes"];
     const run = new AcceptanceRun(args, {
       ...process.env,
-      ...withNode(README_NODE),
       ...FASTER_TERRAFORM,
       XDG_CACHE_HOME: folder,
     });

@@ -2,13 +2,12 @@ import { readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { WORK } from "../../../scripts/embedded-aws/folders";
 import { describeWithTerraform } from "../../support/embedded-aws";
-import { README_NODE, withNode } from "../../support/package/node-versions";
 import { demo } from "../../support/projects/demo";
 
 describeWithTerraform("the demo", () => {
   test("deploys the README's cluster without a warning, and reads its machines back", async () => {
     let log = "";
-    const { output, ...result } = await demo(["--keep"], withNode(README_NODE), async (printed) => {
+    const { output, ...result } = await demo(["--keep"], {}, async (printed) => {
       const [, launcher] = /^ {2}emulated=(.*)/m.exec(printed) ?? [];
       log = readFileSync(join(dirname(launcher), "log"), "utf8");
     });

@@ -40,7 +40,7 @@ def metadata(request, role, known_key, own_pages):
 
 
 def credentials(role, known_key):
-    expires = datetime.datetime.now(datetime.timezone.utc) + datetime.timedelta(hours=6)
+    expires = datetime.datetime.now(datetime.UTC) + datetime.timedelta(hours=6)
     return {
         "Code": "Success",
         "Type": "AWS-HMAC",

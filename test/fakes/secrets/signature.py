@@ -34,7 +34,7 @@ def signature_problem(request, role, must_be_signed=MUST_BE_SIGNED):
     signed.context["timestamp"] = headers["x-amz-date"]
     signer = SigV4Auth(role.credentials, service, region)
     expected = signer.signature(signer.string_to_sign(signed, signer.canonical_request(signed)), signed)
-    age = datetime.datetime.now(datetime.timezone.utc) - datetime.datetime.strptime(headers["x-amz-date"] + "+0000", "%Y%m%dT%H%M%SZ%z")
+    age = datetime.datetime.now(datetime.UTC) - datetime.datetime.strptime(headers["x-amz-date"] + "+0000", "%Y%m%dT%H%M%SZ%z")
     if abs(age) > datetime.timedelta(minutes=5) or headers["x-amz-security-token"] != role.credentials.token:
         return "not of this role and time"
     return None if signature == expected else f"is {signature}, should be {expected}"

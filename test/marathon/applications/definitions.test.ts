@@ -1,5 +1,5 @@
 import Ajv2020 from "ajv/dist/2020";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import {
   Duration,
   MarathonApplicationOptions,
@@ -261,8 +261,8 @@ describe("ids", () => {
   const name = fc.array(part, { minLength: 1, maxLength: 3 }).map((parts) => parts.join("."));
   const id = fc.array(name, { minLength: 1, maxLength: 4 }).map((names) => names.map((one) => `/${one}`).join(""));
 
-  test("accept absolute paths", () => {
-    fc.assert(
+  test("accept absolute paths", async () => {
+    await fc.assert(
       fc.property(id, (path) => {
         fc.pre(!/\/(restart|tasks|versions)$/.test(path));
         expect(checkApplicationId("App", "an application", path)).toBe(path);

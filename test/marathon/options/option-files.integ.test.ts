@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { CATALOGUE } from "../../../lib/marathon/options/option-catalogue";
 import { confDirectory } from "../../../lib/marathon/options/option-files";
 import { MarathonOption } from "../../../lib/marathon/options/resolve-options";
@@ -41,8 +41,8 @@ const LAUNCHERS: ReadonlyArray<readonly [string, string, (text: string) => Argum
 ];
 
 describeUnless(missingSystemdReader, "files of variables", () => {
-  test.each(LAUNCHERS)("%s of Marathon %s: preserves options", (_form, version, launch) => {
-    fc.assert(
+  test.each(LAUNCHERS)("%s of Marathon %s: preserves options", async (_form, version, launch) => {
+    await fc.assert(
       fc.property(someOptions, (options) => {
         const possible = options.filter((option) => typeof attempt(version, [option]) === "string");
         expect(launch(attempt(version, possible) as string)).toEqual(wanted(possible));
@@ -76,8 +76,8 @@ describeUnless(missingSystemdReader, "files of variables", () => {
     expect(sourcedByBash(text)).toEqual(expected);
   });
 
-  test("the directory of packages before 1.5 preserves options", () => {
-    fc.assert(
+  test("the directory of packages before 1.5 preserves options", async () => {
+    await fc.assert(
       fc.property(someOptions, (options) => {
         expect(byConfDirectory(confDirectory("Test", "1.4.13", options))).toEqual(wanted(options));
       }),

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { AclEntity } from "../../../lib";
 import { ACTIONS, AclDaemon, isAnyOrNone, propertyOf } from "../../../lib/mesos/acls/acl-catalogue";
 import { aclPrincipals } from "../../../lib/mesos/acls/registration";
@@ -38,8 +38,8 @@ function namesSome({ principals, object }: Entry): boolean {
 }
 
 describe.each(["master", "agent"] as const)("ACLs of a %s", (daemon) => {
-  test("keep all entries in their order", () => {
-    fc.assert(
+  test("keep all entries in their order", async () => {
+    await fc.assert(
       fc.property(aclsFor(daemon), fc.constantFrom({ permissive: true }, {}), (asked, permissive) => {
         const lists = asked.map(({ action: { name, object: member }, entries }) => [
           propertyOf(name),
@@ -92,13 +92,13 @@ function decider(entries: readonly Entry[], asker: string | undefined, role: str
   });
 }
 
-test("rejects an entry if, and only if, it has no effect", () => {
+test("rejects an entry if, and only if, it has no effect", async () => {
   const entry = fc.record({
     principals: fc.oneof({ weight: 2, arbitrary: someOf(fc.constantFrom("a", "b")) }, all),
     object: someOf(fc.constantFrom("*", "x", "y", "x/y", "x/%", "x/y/%")),
   });
   let rejected = 0;
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(entry, { minLength: 2, maxLength: 6 }), (entries) => {
       const deciding = new Set(PRINCIPALS.flatMap((asker) => ROLES.map((role) => decider(entries, asker, role))));
       const idle = entries.findIndex((_, i) => !deciding.has(i));

@@ -1,5 +1,5 @@
 import { ref, Token } from "cdktf";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import {
   ClusterNetwork,
   CniNetwork,
@@ -261,8 +261,8 @@ describe("CniNetwork.bridge", () => {
     expect(ipam).toMatchObject({ subnet: "${var.subnet}", gateway: "${var.gateway}", rangeStart: "10.0.0.1" });
   });
 
-  test("accepts only host addresses as the gateway", () => {
-    fc.assert(
+  test("accepts only host addresses as the gateway", async () => {
+    await fc.assert(
       fc.property(fc.integer({ min: 22, max: 29 }), fc.integer({ min: -2, max: 1030 }), (length, offset) => {
         const size = 2 ** (32 - length);
         const text = (n: number) => `172.16.${128 + Math.floor(n / 256)}.${((n % 256) + 256) % 256}`;

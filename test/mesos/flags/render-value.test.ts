@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { Duration, Size } from "../../../lib/core";
 import { findFlag } from "../../../lib/mesos/flags/flag-catalogue";
 import { FlagScope } from "../../../lib/mesos/flags/flag-catalogue";
@@ -189,8 +189,8 @@ describe("random values", () => {
     fc.integer({ min: 0, max: 10_000 }).map((n) => n * 60e9),
   );
 
-  test("durations keep their value to the nanosecond or 15 digits", () => {
-    fc.assert(
+  test("durations keep their value to the nanosecond or 15 digits", async () => {
+    await fc.assert(
       fc.property(nanoseconds, (ns) => {
         const text = render("master", "registryStoreTimeout", Duration.milliseconds(ns / 1e6));
         expect(text).toMatch(/^[0-9]+[a-z]+$/);
@@ -199,8 +199,8 @@ describe("random values", () => {
     );
   });
 
-  test("sizes keep their value", () => {
-    fc.assert(
+  test("sizes keep their value", async () => {
+    await fc.assert(
       fc.property(
         fc.oneof(
           fc.maxSafeNat(),
@@ -213,8 +213,8 @@ describe("random values", () => {
     );
   });
 
-  test("lists keep their items or are rejected", () => {
-    fc.assert(
+  test("lists keep their items or are rejected", async () => {
+    await fc.assert(
       fc.property(fc.uniqueArray(fc.string(), { minLength: 1 }), (items) => {
         const whole = items.every((item) => /^[^\s,]+$/.test(item));
         const text = failure("agent", "perfEvents", items);
@@ -225,8 +225,8 @@ describe("random values", () => {
     );
   });
 
-  test("JSON keeps its value on one line", () => {
-    fc.assert(
+  test("JSON keeps its value on one line", async () => {
+    await fc.assert(
       fc.property(
         fc.dictionary(
           fc.string(),
@@ -242,8 +242,8 @@ describe("random values", () => {
     );
   });
 
-  test("text stays unchanged or is rejected", () => {
-    fc.assert(
+  test("text stays unchanged or is rejected", async () => {
+    await fc.assert(
       fc.property(fc.string({ unit: "binary", minLength: 1 }), (text) => {
         const kept = text.trim() === text && !/[\r\n\0]/.test(text);
         expect(failure("agent", "cgroupsRoot", text)).toEqual(

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { ConfigurationError } from "../../../lib/core/errors";
 import { resolveAttributes } from "../../../lib/mesos/resources/agent-attributes";
 
@@ -81,7 +81,7 @@ function matching(text: string, open: string, close: string): boolean {
   return [...text].every((c) => (depth += c === open ? 1 : c === close ? -1 : 0) >= 0) && depth === 0;
 }
 
-test("rejects attributes that Mesos would change", () => {
+test("rejects attributes that Mesos would change", async () => {
   const messy = fc.array(fc.constantFrom(..."abc 12 - , . : / ( ) [ ] { } ; = x".split(" "), " ", "\n", "[1-2]"), {
     maxLength: 5,
   });
@@ -90,7 +90,7 @@ test("rejects attributes that Mesos would change", () => {
     messy.map((parts) => parts.join("")),
   );
   let accepted = 0;
-  fc.assert(
+  await fc.assert(
     fc.property(fc.dictionary(text, text, { minKeys: 1, maxKeys: 2 }), (given) => {
       let result: ReturnType<typeof resolveAttributes>;
       try {

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { Size } from "../../../lib/core";
 import { ConfigurationError } from "../../../lib/core/errors";
 import { MesosRange, MesosResource, MesosResources } from "../../../lib/mesos/resources/mesos-resources";
@@ -132,8 +132,8 @@ interface JsonResource {
   readonly set?: { readonly item: string[] };
 }
 
-test("resolved resources keep their meaning for Mesos, and parse to the same value", () => {
-  fc.assert(
+test("resolved resources keep their meaning for Mesos, and parse to the same value", async () => {
+  await fc.assert(
     fc.property(understood, (given) => {
       const text = resolved(given.map(made));
       expect(asMesos(text)).toEqual(given);
@@ -142,8 +142,8 @@ test("resolved resources keep their meaning for Mesos, and parse to the same val
   );
 });
 
-test("the JSON form says the same as the text form", () => {
-  fc.assert(
+test("the JSON form says the same as the text form", async () => {
+  await fc.assert(
     fc.property(understood, (given) => {
       const text = resolved([...given.map(made), MesosResource.mountDisk("/mnt/data", Size.mebibytes(7))]);
       const values = (JSON.parse(text) as JsonResource[]).slice(0, -1).map(({ name, role: of, type, ...value }) => ({
@@ -160,7 +160,7 @@ test("the JSON form says the same as the text form", () => {
   );
 });
 
-test("any text is an error that names the construct, or means to Mesos what it is resolved to", () => {
+test("any text is an error that names the construct, or means to Mesos what it is resolved to", async () => {
   const piece = fc.constantFrom(..."cpus mem ports x ( ) [ ] { } : ; , - . * / 0 1 2 30 e a b role".split(" "), " ", "\n");
   const item = fc.tuple(
     fc.constantFrom("cpus", "ports", " x ", "mem(a)", "y ( b/c )", "zones(*)", "cpus(a"),
@@ -192,7 +192,7 @@ test("any text is an error that names the construct, or means to Mesos what it i
       .map((items) => items.join(";")),
   );
   let compared = 0;
-  fc.assert(
+  await fc.assert(
     fc.property(text, (given) => {
       const result = attempt(() => parsed(given));
       if (result instanceof ConfigurationError) {
@@ -221,8 +221,8 @@ function attempt(action: () => unknown): unknown {
   }
 }
 
-test("the ports of tasks are exactly those that were given", () => {
-  fc.assert(
+test("the ports of tasks are exactly those that were given", async () => {
+  await fc.assert(
     fc.property(disjoint(65535), (ranges) => {
       const resources = MesosResources.of([MesosResource.ports([...ranges].reverse().map(range))]);
       expect(resources._portRanges(PATH)).toEqual(ranges.map(range));
@@ -230,10 +230,10 @@ test("the ports of tasks are exactly those that were given", () => {
   );
 });
 
-test("fails exactly when a port is in two ranges", () => {
+test("fails exactly when a port is in two ranges", async () => {
   const ports = fc.tuple(fc.integer({ min: 1, max: 300 }), fc.nat(20)).map(([begin, length]): Pair => [begin, begin + length]);
   const given = fc.tuple(fc.array(ports, { maxLength: 3 }), fc.array(ports, { maxLength: 3 }));
-  fc.assert(
+  await fc.assert(
     fc.property(given, ([develop, test]) => {
       const all = [...develop, ...test].flatMap(([begin, end]) => Array.from({ length: end - begin + 1 }, (_, i) => begin + i));
       const resources = [

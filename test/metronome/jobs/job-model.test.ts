@@ -1,5 +1,5 @@
 import Ajv2020 from "ajv/dist/2020";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import {
   Duration,
   MetronomeConcurrencyPolicy,
@@ -226,16 +226,16 @@ describe("cron expressions", () => {
     .tuple(field(0, 59), field(0, 23), field(1, 28), field(1, 12), field(0, 7))
     .map((fields) => fields.join(" "));
 
-  test("stay the same when normalized twice", () => {
-    fc.assert(fc.property(expressions, (expression) => expect(normal(normal(expression))).toBe(normal(expression))));
+  test("stay the same when normalized twice", async () => {
+    await fc.assert(fc.property(expressions, (expression) => expect(normal(normal(expression))).toBe(normal(expression))));
   });
 });
 
 describe("ids", () => {
   const part = fc.stringMatching(/^[a-z0-9]{1,5}(-{1,2}[a-z0-9]{1,3}){0,2}$/);
 
-  test("accept names with dots between them", () => {
-    fc.assert(
+  test("accept names with dots between them", async () => {
+    await fc.assert(
       fc.property(fc.array(part, { minLength: 1, maxLength: 3 }), (parts) => {
         expect(checkJobId("Job", parts.join("."))).toBe(parts.join("."));
       }),

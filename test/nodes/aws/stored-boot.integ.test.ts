@@ -3,7 +3,7 @@ import { readFileSync, writeFileSync } from "fs";
 import { join } from "path";
 import { gzipSync } from "zlib";
 import { TerraformStack, TerraformVariable } from "cdktf";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { parse } from "yaml";
 import {
   AclEntity,
@@ -42,6 +42,7 @@ import { tenAuthorities } from "../../support/keys/certificate";
 import { Plan } from "../../support/plan/plan";
 import { plannedObjects } from "../../support/plan/planned-objects";
 import { plannedVpc } from "../../support/plan/planned-vpc";
+import { sample } from "../../support/sample";
 import { appliedOutputs } from "../../support/terraform/terraform-outputs";
 import { inFolder, output } from "../../support/tools";
 
@@ -190,7 +191,7 @@ test("each member of a group has its own object", () => {
 
 test("settings and certificates of any size fit, and arrive", () => {
   const aclCount = fc.nat(255).map((root) => 1 + Math.floor(root ** 2 / 64));
-  for (const [acls, certificates] of fc.sample(fc.noBias(fc.tuple(aclCount, fc.nat(10))), 6)) {
+  for (const [acls, certificates] of sample(fc.noBias(fc.tuple(aclCount, fc.nat(10))), 6)) {
     const stack = masterWith(acls, { caCertificates: COMPANY.caCertificates.slice(0, certificates) });
     const [userData] = userDataOf(stack);
     const complete = Object.values(plannedObjects(stack)).find((text) => text.includes("runcmd")) ?? userData;

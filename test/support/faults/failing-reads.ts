@@ -1,8 +1,9 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { FakeProgram, Invocation } from "../../fakes/fake-programs";
 import { FakeCluster } from "../../fakes/operations/fake-cluster";
 import { IS_LONG_RUN } from "../../support/long-run";
 import { Ended } from "../projects/project";
+import { sample } from "../sample";
 
 const fail = (): string => {
   throw new Error("Connection timed out");
@@ -97,12 +98,12 @@ export async function failEachRead(
   const all = faultless.sources.flatMap((_, position) => faults.map((fault) => new FailingRead(cluster, fault, position)));
   const wanted = Math.max(isInSimulation ? 0 : Math.round(SAMPLED_READS / count), MIN_SCENARIOS);
   const size = IS_LONG_RUN ? all.length : Math.min(all.length, wanted);
-  const [sample] = fc.sample(fc.subarray(all, { minLength: size, maxLength: size }), { numRuns: 1, unbiased: true });
+  const [chosen] = sample(fc.noBias(fc.subarray(all, { minLength: size, maxLength: size })), 1);
   // Many guards compare with a source's first answer, and a random sample would rarely make that read fail.
   const outagesFromStart = all.filter(
     ({ fault, position }) => fault === "outage" && faultless.sources.indexOf(faultless.sources[position]) === position,
   );
-  for (const read of new Set([...outagesFromStart, ...sample])) {
+  for (const read of new Set([...outagesFromStart, ...chosen])) {
     await play(read).catch((error: Error) => {
       throw new Error(`${read}\n${error.message}`, { cause: error });
     });

@@ -1,7 +1,8 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { FakeCluster } from "../../fakes/operations/fake-cluster";
 import { IS_LONG_RUN } from "../../support/long-run";
 import { Ended } from "../projects/project";
+import { sample } from "../sample";
 import { failEachRead, FailingRead } from "./failing-reads";
 import {
   machinesNamedIn,
@@ -182,26 +183,26 @@ class Scenario {
 
 /** A command with few events gets each fault at each event. A longer one repeats itself, and gets one fault at each sampled event. */
 export async function survivesFaultsAtEvents(cluster: FakeCluster, variant: CommandVariant): Promise<void> {
-  const [[usual, offset]] = fc.sample(fc.tuple(circumstances, fc.nat(2)), 1);
+  const [[usual, offset]] = sample(fc.tuple(circumstances, fc.nat(2)), 1);
   const count = await new Scenario(cluster, variant, usual).withFaultAtEvent();
   expect(count).toBeGreaterThan(0);
   const positions = Array.from({ length: count }, (_, position) => position);
   const size = IS_LONG_RUN ? count : Math.min(count, SAMPLED_EVENTS);
-  const [sample] = fc.sample(fc.subarray(positions, { minLength: size, maxLength: size }), { numRuns: 1, unbiased: true });
-  const scenarios = sample.flatMap((position, index) =>
+  const [chosen] = sample(fc.noBias(fc.subarray(positions, { minLength: size, maxLength: size })), 1);
+  const scenarios = chosen.flatMap((position, index) =>
     (count <= MAX_EVENTS_FOR_ALL_FAULTS ? FAULTS : [FAULTS[(index + offset) % FAULTS.length]]).map((fault) => ({
       fault,
       position,
     })),
   );
-  for (const [index, conditions] of fc.sample(circumstances, scenarios.length).entries()) {
+  for (const [index, conditions] of sample(circumstances, scenarios.length).entries()) {
     await new Scenario(cluster, variant, conditions).withFaultAtEvent(scenarios[index].fault, scenarios[index].position);
   }
 }
 
 /** All scenarios have the same leaders, because these decide the order of the reads. */
 export function survivesFailingReads(cluster: FakeCluster, variant: CommandVariant): Promise<void> {
-  const [conditions] = fc.sample(circumstances, 1);
+  const [conditions] = sample(circumstances, 1);
   return failEachRead(
     cluster,
     (read) => new Scenario(cluster, variant, conditions).withFailingRead(read),

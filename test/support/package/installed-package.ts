@@ -12,7 +12,6 @@ const BUILD_TOOLS = [
   "typescript",
   "@types/node",
   "@types/semver",
-  "@types/sax",
   "commander",
   "esbuild",
   "@exodus/bytes",
@@ -20,6 +19,7 @@ const BUILD_TOOLS = [
   "fastest-levenshtein",
   "ip-address",
   "jsonc-parser",
+  "minimatch",
   "properties-file",
   "semver",
   "sax",
@@ -98,14 +98,14 @@ export class ConsumerApp {
   }
 
   /** Runs the app as plain JavaScript and returns the types of its Terraform resources. */
-  public async synthesize(module: ts.ModuleKind.CommonJS | ts.ModuleKind.ES2022, node = process.execPath): Promise<string[]> {
+  public async synthesize(module: ts.ModuleKind.CommonJS | ts.ModuleKind.ES2022): Promise<string[]> {
     const file = module === ts.ModuleKind.CommonJS ? "main.cjs" : "main.mjs";
     const compilerOptions = { target: ts.ScriptTarget.ES2022, module };
     const { outputText } = ts.transpileModule(this.code, { compilerOptions });
     // ES modules can't import folders, and the provider has no package exports.
     const script = file === "main.mjs" ? outputText.replace(/(?<=@cdktf\/[^"]*)(?=")/g, "/index.js") : outputText;
     writeFileSync(join(this.folder, file), script);
-    await run(this.folder, node, file);
+    await run(this.folder, process.execPath, file);
     return Object.keys(JSON.parse(this.stack).resource);
   }
 

@@ -1,13 +1,13 @@
 import { execFile } from "child_process";
 import { cpSync, readFileSync } from "fs";
-import { join } from "path";
+import { delimiter, dirname, join } from "path";
 import { promisify } from "util";
 import { devDependencies } from "../../../package.json";
 import { PROJECT } from "../../../scripts/embedded-aws/folders";
+import { findPython } from "../../../scripts/embedded-aws/python";
 import { UNATTENDED } from "../../../scripts/embedded-aws/terraform";
 import { built } from "./build";
 import { TIMEOUT } from "./installed-package";
-import { README_NODE, withNode } from "./node-versions";
 
 /** A user's copy of `examples/python`, with the files of a release in its folder. */
 export class PythonProject {
@@ -27,7 +27,8 @@ export class PythonProject {
   public async shell(commands: string, variables = process.env): Promise<string> {
     // Otherwise, jsii and cdktn would write to the home folder.
     const caches = { JSII_RUNTIME_PACKAGE_CACHE_ROOT: join(this.folder, ".jsii"), CDKTF_HOME: join(this.folder, ".cdktf") };
-    const env = { ...variables, ...UNATTENDED, DISABLE_VERSION_CHECK: "1", ...caches, ...withNode(README_NODE) };
+    const PATH = `${dirname(findPython())}${delimiter}${process.env.PATH}`;
+    const env = { ...variables, PATH, ...UNATTENDED, DISABLE_VERSION_CHECK: "1", ...caches };
     const options = { cwd: this.folder, env, timeout: TIMEOUT, maxBuffer: 2 ** 28 };
     return (await promisify(execFile)("sh", ["-ec", commands], options)).stdout;
   }

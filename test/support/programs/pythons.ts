@@ -1,9 +1,11 @@
 import { existsSync, readdirSync } from "fs";
 import { homedir } from "os";
 import { delimiter, join } from "path";
-import { SYSTEM_PYTHON } from "../../../scripts/embedded-aws/python";
 import { IS_LONG_RUN } from "../long-run";
 import { output } from "../tools";
+
+/** The machines' programs run in the Python of a distribution. */
+export const SYSTEM_PYTHON = "/usr/bin/python3";
 
 const PYENV = process.env.PYENV_ROOT ?? join(homedir(), ".pyenv");
 const PYENV_VERSIONS = join(PYENV, "versions");

@@ -2,7 +2,6 @@ import { Choices } from "../../../cli/commands/init/choices";
 import { initCommand } from "../../../cli/commands/init/command";
 import { projectFiles } from "../../../cli/commands/init/project";
 import libraryPackage from "../../../package.json";
-import { README_NODE } from "../package/node-versions";
 
 /** The project that the manual assumes: what `init` writes without options. */
-export const INIT_FILES = projectFiles(initCommand().opts<Choices>(), libraryPackage, README_NODE);
+export const INIT_FILES = projectFiles(initCommand().opts<Choices>(), libraryPackage);

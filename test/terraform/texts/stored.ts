@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { quoteLiteral } from "../../../lib/contracts/stack/template-syntax";
 import { escapeTemplate } from "../../../lib/terraform/template-text";
 import { Origin, TextStore } from "../../../lib/terraform/texts/text-store";

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { textResolver } from "../../../lib/contracts/stack/text-locals";
 import { similarTemplates, stored } from "./stored";
 
@@ -46,8 +46,8 @@ test.each(["\\u0024{a}", "\\U0001F600", "\\r"])("keeps a quoted string with %s",
   expect(stored([template], REPEATED).templates).toEqual([template]);
 });
 
-test("a reader gets every template back", () => {
-  fc.assert(
+test("a reader gets every template back", async () => {
+  await fc.assert(
     fc.property(similarTemplates, (originals) => {
       const { locals, templates } = stored(originals, (index) => ({ hasInstances: index === 0 }));
       expect(templates.map(textResolver(locals))).toEqual(originals);

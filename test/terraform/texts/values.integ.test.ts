@@ -2,8 +2,8 @@ import { execFileSync } from "child_process";
 import { mkdtempSync, rmSync, writeFileSync } from "fs";
 import { tmpdir } from "os";
 import { join } from "path";
-import fc from "fast-check";
 import { terraformProgram, UNATTENDED } from "../../../scripts/embedded-aws/terraform";
+import { sample } from "../../support/sample";
 import { similarTemplates, stored } from "./stored";
 
 const folder = mkdtempSync(join(tmpdir(), "texts-"));
@@ -22,7 +22,7 @@ function valuesOf(templates: readonly string[], locals: object = {}): string[] {
 
 test("Terraform gives each template the same value after its texts are stored", () => {
   const long = Array.from({ length: 2000 }, (_, index) => `line ${index}\n`).join("");
-  const originals = [...fc.sample(similarTemplates, 150).flat(), long, `#cloud-config\n${long.replaceAll("line", "    line")}`];
+  const originals = [...sample(similarTemplates, 150).flat(), long, `#cloud-config\n${long.replaceAll("line", "    line")}`];
   const { locals, templates } = stored(originals, (index) => ({ hasInstances: index % 5 === 0 }));
 
   expect(Object.keys(locals).sort()).toEqual(["mesos_indented", "mesos_passages", "mesos_texts"]);

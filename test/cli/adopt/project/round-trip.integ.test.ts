@@ -1,5 +1,5 @@
 import { join } from "node:path";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { DaemonKind } from "../../../../cli/commands/adopt/inventory";
 import { CATALOGUE as MARATHON } from "../../../../lib/marathon/options/option-catalogue";
 import { flagsOf, MesosFlag } from "../../../../lib/mesos/flags/flag-catalogue";
@@ -9,6 +9,7 @@ import ZOOKEEPER from "../../../../lib/zookeeper/catalogue.json";
 import { addDaemon, DaemonSpec, emptyMachine, inventoryFrom, LAYOUTS, SERVICES } from "../../../fakes/adopt/layouts";
 import { StartedDaemon, WrittenMachine } from "../../../fakes/adopt/written-machine";
 import { settingsOf } from "../../../support/formats/unit-file";
+import { sample } from "../../../support/sample";
 import { temporaryFolder } from "../../../support/tools";
 import { generated } from "./generated";
 
@@ -257,7 +258,7 @@ const NOT_KEPT = ["RestartSec", "app_info_module_execution_context_size"];
 
 const folder = temporaryFolder();
 
-test.each(fc.sample(CLUSTERS, ROUNDS).map((cluster, round) => ({ cluster, round })))(
+test.each(sample(CLUSTERS, ROUNDS).map((cluster, round) => ({ cluster, round })))(
   "each setting of cluster $round is unchanged, or the report names its change",
   async ({ cluster, round }) => {
     const machines = [1, 2, 3].map((n) =>

@@ -1,6 +1,6 @@
 import { execFileSync } from "node:child_process";
 import { join } from "node:path";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import * as ts from "typescript";
 import { printStatement } from "../../../../cli/commands/adopt/project/code/print";
 import { KEEP_VALUE } from "../../../../lib/workloads/definitions/kept-values";
@@ -74,13 +74,13 @@ beforeAll(async () => {
   project = await generated(CLUSTER, [DANGER]);
 });
 
-test("any text is a string in TypeScript", () => {
+test("any text is a string in TypeScript", async () => {
   const text = fc.oneof(
     fc.string({ unit: "binary" }),
     fc.string({ unit: fc.constantFrom(..."\\\"'`${}\n\u2028") }),
     fc.constant("__proto__"),
   );
-  fc.assert(
+  await fc.assert(
     fc.property(text, text, (key, value) => {
       const printed = printStatement("return ", Object.fromEntries([[key, [value]]]));
       expect(Object.entries(new Function(printed)())).toEqual([[key, [value]]]);

@@ -9,7 +9,6 @@ import { CdkCli } from "../../../../scripts/demo-app/cdk-cli";
 import { PROJECT } from "../../../../scripts/embedded-aws/folders";
 import { terraformEnvironment } from "../../../../scripts/embedded-aws/terraform-environment";
 import { savedDirectory } from "../../../support/inputs/user-files";
-import { nodeProgram, README_NODE } from "../../../support/package/node-versions";
 import { AppliedResource } from "../../../support/plan/plan";
 import { FASTER_TERRAFORM, Terraform } from "../../../support/terraform/terraform";
 import { STACK_NAME } from "../first-deployment/programs";
@@ -87,7 +86,7 @@ export class PlainProject {
     };
     // The providers come from a mirror, and cdktf would ask the registry for their checksums.
     const words = [join(PROJECT, "node_modules/.bin/cdktf"), ...args, "--skip-provider-lock", "--no-color"];
-    const child = spawn(nodeProgram(README_NODE), words, { cwd: this.folder, env, stdio: ["ignore", "pipe", "pipe"] });
+    const child = spawn(process.execPath, words, { cwd: this.folder, env, stdio: ["ignore", "pipe", "pipe"] });
     const [[status], ...outputs] = await Promise.all([once(child, "exit"), text(child.stdout), text(child.stderr)]);
     return { status, output: stripVTControlCharacters(outputs.join("")).replaceAll("\r", "") };
   }

@@ -6,7 +6,6 @@ import { Ended, Shell } from "../../../../scripts/acceptance-app/shell";
 import { CdkCli } from "../../../../scripts/demo-app/cdk-cli";
 import { terraformEnvironment } from "../../../../scripts/embedded-aws/terraform-environment";
 import { built } from "../../../support/package/build";
-import { README_NODE, withNode } from "../../../support/package/node-versions";
 import { FASTER_TERRAFORM } from "../../../support/terraform/terraform";
 import { copyPackages } from "./packages";
 
@@ -23,7 +22,7 @@ export class NewProject {
     ...terraformEnvironment(),
     ...new CdkCli(this.root).variables,
     ...FASTER_TERRAFORM,
-    PATH: [join(this.folder, "node_modules/.bin"), withNode(README_NODE).PATH].join(delimiter),
+    PATH: [join(this.folder, "node_modules/.bin"), process.env.PATH].join(delimiter),
     XDG_CACHE_HOME: this.root,
     CI: "true",
   };

@@ -7,8 +7,7 @@ import { withFolder } from "../../../../cli/subprocess/subprocess";
 
 const IMAGE = `${IMAGES}:sdks`;
 
-/** These versions still support Node.js 20. */
-const NPM_PACKAGES = ["@aws-sdk/client-s3@3.1200.0", "@aws-sdk/client-sts@3.1193.0"];
+const NPM_PACKAGES = ["@aws-sdk/client-s3@3.1203.0", "@aws-sdk/client-sts@3.1203.0"];
 
 /** Writes one image with both SDKs and the compiled `ask-credentials` into an OCI layout, as `sdks:python` and `sdks:node`. */
 export async function buildSdkImage(layout: string): Promise<void> {

@@ -145,7 +145,7 @@ describeMachines("mesos-constructs local with a company's unchanged project", ()
   test("upgrades Mesos in a rolling update over SSH", async () => {
     cpSync(repacked(savedDirectory({}), "aventer-mesos", "1.11.0-0.9.1"), packages, { recursive: true });
     write("settings.json", { version: "1.11.0-0.9.1" });
-    await local("run", "--", cli.name, "deploy", "--auto-approve");
+    await local("run", "--", "cdktn", "deploy", "--auto-approve");
     expect(await on("mesos-3", "dpkg-query -W aventer-mesos")).toContain("0.9.1");
     await eventually(300, () => command("status"));
   });

@@ -40,7 +40,7 @@ describeMachines("mesos-constructs reconfigure", () => {
   const on = (hostname: string, script: string) =>
     run("ssh", `admin@${hostname}`, `echo ${btoa(script)} | base64 -d | sudo sh -e`);
   const refusal = async () => {
-    const { status, stdout, stderr } = await attempt(cli.name, "deploy", "--auto-approve");
+    const { status, stdout, stderr } = await attempt("cdktn", "deploy", "--auto-approve");
     expect(status).toBe(1);
     // Terraform wraps its errors, and draws a colored bar before each line.
     return stripVTControlCharacters(stdout + stderr).replace(/(voters)?[\s│]+(?=\S)/g, (match) =>
@@ -77,7 +77,7 @@ describeMachines("mesos-constructs reconfigure", () => {
       ]);
     }
     expect((await on(AGENT, "cat /etc/mesos/zk")).match(/mesos-\d/g)).toEqual(names);
-    await run(cli.name, "synth");
+    await run("cdktn", "synth");
     expect(await command("status", "--wait", "--plan-timeout", "600")).not.toMatch(/pending change|change of voters|not checked/);
     expect(await workload()).toBe(before);
   }

@@ -7,7 +7,6 @@ import { pythonWithMoto } from "../../../../scripts/embedded-aws/python";
 import { installAwsCli } from "../../../support/aws/aws-cli";
 import { describeWithAws } from "../../../support/embedded-aws";
 import { eventually } from "../../../support/eventually";
-import { README_NODE, withNode } from "../../../support/package/node-versions";
 import { AcceptanceRun } from "../../../support/projects/acceptance";
 import { FASTER_TERRAFORM } from "../../../support/terraform/terraform";
 import { temporaryFolder } from "../../../support/tools";
@@ -55,7 +54,7 @@ describeWithAws("scripts/acceptance in an account with a stranger's resources", 
     env = {
       ...aws().environment(),
       ...FASTER_TERRAFORM,
-      PATH: [__dirname, folder, withNode(README_NODE).PATH].join(delimiter),
+      PATH: [__dirname, folder, process.env.PATH].join(delimiter),
       REAL_AWS: join(folder, "aws"),
       FAKE_AWS: join(PROJECT, "scripts/embedded-aws/bin/aws"),
       XDG_CACHE_HOME: folder,

@@ -2,10 +2,9 @@ import { execFile } from "node:child_process";
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import { promisify } from "node:util";
-import { PROJECT, WORK } from "../scripts/embedded-aws/folders";
-import { savedDirectory } from "./support/inputs/user-files";
-import { NEWEST_NODE, withNode } from "./support/package/node-versions";
-import { demo } from "./support/projects/demo";
+import { PROJECT, WORK } from "../../../scripts/embedded-aws/folders";
+import { savedDirectory } from "../../support/inputs/user-files";
+import { demo } from "../../support/projects/demo";
 
 jest.setTimeout(1_200_000);
 
@@ -24,13 +23,13 @@ const app = (change = "") => `const { App, LocalBackend, TerraformOutput } = req
   ${change}
   app.synth();`;
 
-test("with the newest Node.js, the demo deploys a user's app, prints it, and keeps it for a change", async () => {
+test("the demo deploys a user's app, prints it, and keeps it for a change", async () => {
   const project = savedDirectory({
     "cdktf.json": JSON.stringify({ language: "typescript", app: "npx tsx main.js", projectId: "own", sendCrashReports: "false" }),
     "main.js": app(),
   });
   let launcher = "";
-  const { output, ...result } = await demo(["--keep", project], withNode(NEWEST_NODE), async (printed) => {
+  const { output, ...result } = await demo(["--keep", project], {}, async (printed) => {
     [, launcher] = /^ {2}emulated=(.*)/m.exec(printed) ?? [];
     const env = { ...process.env, AWS_PROFILE: "production", CI: "true", NO_COLOR: "1" };
     const run = async (command: string) =>
@@ -42,8 +41,8 @@ test("with the newest Node.js, the demo deploys a user's app, prints it, and kee
 
     const zone = `new TerraformOutput(stack, "zone", { value: new Route53Zone(stack, "Public", { name: "example.com" }).zoneId });`;
     writeFileSync(join(project, "main.js"), app(zone));
-    // The first deployment has used cdktn. Its predecessor needs the Node.js of this test.
-    const withCdktf = deploy?.replace("cdktn", `"${process.execPath}" "${PROJECT}/node_modules/.bin/cdktf"`);
+    // The first deployment has used cdktn. Its predecessor works too.
+    const withCdktf = deploy?.replace("cdktn", `"${PROJECT}/node_modules/.bin/cdktf"`);
     expect(await run(`${withCdktf} --auto-approve --no-color`)).toMatch(
       /Plan: 1 to add, 0 to change, 0 to destroy[^]*zone = "?Z\w{21}\b/,
     );
