@@ -4,7 +4,7 @@ import { ConsumerApp } from "../package/installed-package";
 
 /** Synthesizes the example `platform` in a new folder, with CDK Terrain's libraries as docs/upgrading.md installs them. Returns its JSON. */
 export async function platformWithTerrain(folder: string, tarball: string): Promise<string> {
-  const [, manifest] = /```json\n([^`]*)/.exec(read("docs/upgrading.md")) ?? [];
+  const [, manifest] = /```json\n([^`]*"dependencies"[^`]*)/.exec(read("docs/upgrading.md")) ?? [];
   const source = read("examples/platform/stack.ts").replace("../../lib", "mesos-constructs");
   const main = 'const app = new (require("cdktf").App)(); new Platform(app, "platform"); app.synth();';
   const app = new ConsumerApp(folder, `${source}${main}`, manifest);
