@@ -6,28 +6,6 @@ import * as ts from "typescript";
 
 const ROOT = join(__dirname, "../../..");
 
-/** What the build needs besides the peer dependencies. Without the test tools, npm prepares a git URL in a quarter of the time. */
-const BUILD_TOOLS = [
-  "jsii",
-  "typescript",
-  "@types/node",
-  "@types/semver",
-  "commander",
-  "esbuild",
-  "@exodus/bytes",
-  "@iarna/toml",
-  "fastest-levenshtein",
-  "ip-address",
-  "jsonc-parser",
-  "minimatch",
-  "properties-file",
-  "semver",
-  "sax",
-  "tar-stream",
-  "tlds",
-  "yaml",
-];
-
 /** npm installs several hundred megabytes, and jsii builds for a minute. Both take much longer on a busy machine. */
 export const TIMEOUT = 15 * 60_000;
 
@@ -37,7 +15,7 @@ export async function run(cwd: string, command: string, ...args: string[]): Prom
   return stdout;
 }
 
-/** Commits the project's current files to a new git repository, without the tests and their tools. Returns its URL. */
+/** Commits the project's current files to a new git repository, without the tests. Returns its URL. */
 export async function commitProject(repository: string): Promise<string> {
   const files = await run(ROOT, "git", "ls-files", "--cached", "--others", "--exclude-standard", "--", ".", ":!test");
   for (const file of files.trimEnd().split("\n")) {
@@ -45,10 +23,6 @@ export async function commitProject(repository: string): Promise<string> {
       cpSync(join(ROOT, file), join(repository, file));
     }
   }
-  const manifest = JSON.parse(readFileSync(join(ROOT, "package.json"), "utf8"));
-  const needed = [...BUILD_TOOLS, ...Object.keys(manifest.peerDependencies)];
-  manifest.devDependencies = Object.fromEntries(needed.map((name) => [name, manifest.devDependencies[name]]));
-  writeFileSync(join(repository, "package.json"), JSON.stringify(manifest, null, 2));
   await run(repository, "git", "init", "--quiet");
   await run(repository, "git", "add", "--all");
   await run(
