@@ -13,6 +13,9 @@ import { output } from "../../support/tools";
 
 const UPDATE = process.env.UPDATE_GOLDEN === "1";
 
+/** A machine's address depends on the order of the apply. Its length decides where a long line is cut. */
+const withoutAddresses = (summary?: string) => summary?.replace(/"10\.20\.\d+\.\d+".*/g, "ADDRESS");
+
 /** Runs the command with the environment in which Terraform finds its providers and the emulated AWS. */
 function review(project: Project, terraform: Terraform, ...args: readonly string[]): Promise<Ended> {
   return terraform.withEnvironment((env) => {
@@ -62,7 +65,7 @@ describeWithAws("review with real Terraform", (aws) => {
       await terraform.try("plan", "-out=plan", "-refresh=false", ...replaced);
       plans.set(name, JSON.parse(await terraform.run("show", "-json", "plan")));
     }
-    expect(summaryOf(name, plans.get(name) as PlanJson)).toBe(expectedSummary(name));
+    expect(withoutAddresses(summaryOf(name, plans.get(name) as PlanJson))).toBe(withoutAddresses(expectedSummary(name)));
   });
 
   test.each([

@@ -68,7 +68,6 @@ export function describeReplacement(props: () => ReplacementProps): void {
       firstCertificateExpiry: expect.stringMatching(/^20/),
     });
     expect(found.problems.map(({ what }) => what).filter((what) => what !== "is not connected")).toEqual([
-      "no scheduled backup",
       "its loss would cost the quorum of the masters and the quorum of ZooKeeper",
     ]);
     // A later test looks at this full disk.
