@@ -4,6 +4,7 @@ import { MachineImage, MesosAgentPool, MesosMasters } from "../../../../lib";
 import { connect } from "../../../fakes/secrets/aws-on-bench";
 import { FakeAws } from "../../../fakes/secrets/fake-aws";
 import { eventually } from "../../../support/eventually";
+import { plannedObjects } from "../../../support/plan/planned-objects";
 import { plannedRoles } from "../../../support/plan/planned-roles";
 import { temporaryFolder } from "../../../support/tools";
 import { Cluster } from "../cluster";
@@ -53,7 +54,7 @@ export class ScalingProof {
       "scaling: a machine boots from the launch template, and completes its hook when it has joined",
       async ({ cluster }) => {
         aws = await FakeAws.start();
-        await aws.setUp({ instances: plannedRoles(this.stack) });
+        await aws.setUp({ instances: plannedRoles(this.stack), s3: { objects: plannedObjects(this.stack) } });
         await connect(aws, cluster.bench, this.certificate.file);
         worker = new Worker(cluster.bench, aws, this.stack);
         await worker.launch();
