@@ -13,9 +13,10 @@ import { COMPOSED } from "../../../support/scenarios/composed";
 import { Terraform } from "../../../support/terraform/terraform";
 import { synthesized } from "../applied-example";
 
-const PROGRAM = `const { App } = require("cdktf");
+/** The last test plans with an app for tests, whose placeholder for the version would look like a downgrade. */
+const PROGRAM = `const { App, Testing } = require("cdktf");
   const { DedicatedMachines } = require("./test/support/stacks/dedicated-machines.ts");
-  const app = new App();
+  const app = Testing.stubVersion(new App());
   new DedicatedMachines(app, "production");
   app.synth();`;
 
