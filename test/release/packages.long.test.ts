@@ -40,10 +40,9 @@ test("the wheel has the programs of machines and of the emulator, and they stay 
 });
 
 describe("the example in Python", () => {
-  const CONTEXT = "CDKTF_CONTEXT_JSON=$(node --print 'JSON.stringify(require(\"./cdktf.json\").context)')";
   const stackIn = (folder: string) => JSON.parse(project.read(`${folder}/stacks/production/cdk.tf.json`));
 
-  beforeAll(() => project.shell(`${CONTEXT} .venv/bin/python main.py`));
+  beforeAll(() => project.shell(".venv/bin/python main.py"));
 
   test("synthesizes the same stack as the example production in TypeScript", async () => {
     const main = read("examples/production/main.ts").replace(/^import .*"\.\/stack";$/m, "");
@@ -52,7 +51,7 @@ describe("the example in Python", () => {
       compilerOptions: { module: ModuleKind.CommonJS, target: ScriptTarget.ES2022 },
     });
     writeFileSync(join(project.folder, "production.js"), outputText.replace('"../../lib"', '"./package/"'));
-    await project.shell(`${CONTEXT} CDKTF_OUTDIR=typescript NODE_PATH="${PROJECT}/node_modules" node production.js`);
+    await project.shell(`CDKTF_OUTDIR=typescript NODE_PATH="${PROJECT}/node_modules" node production.js`);
     expect(Object.keys(stackIn("cdktf.out").resource.aws_instance).length).toBeGreaterThan(3);
     expect(stackIn("cdktf.out")).toEqual(stackIn("typescript"));
   });
