@@ -90,7 +90,7 @@ export class MovingCluster {
 
   /** Synthesizes the program, and runs Terraform as `cdktn` does. */
   public async terraform(...args: string[]): Promise<Ended> {
-    const { app, context } = JSON.parse(this.project.read("cdktf.json"));
+    const { app, context = {} } = JSON.parse(this.project.read("cdktf.json"));
     const words = [terraformProgram().command, `-chdir=${this.project.stackFolder}`];
     expect(await this.attempt("env", `CDKTF_CONTEXT_JSON=${JSON.stringify(context)}`, "sh", "-c", app)).toMatchObject({
       status: 0,

@@ -143,7 +143,9 @@ export class ScalingProof {
 
     observe("scaling: a failed first boot abandons the launch at once", async () => {
       const { machine } = worker;
-      await worker.launch(machine.userData.replace("- cloud-init single", "- exit 1 # "));
+      // The configuration comes from S3, so it can change only after the test of its checksum.
+      const sabotage = "sed -i 's/cloud-init single --name write_files.*/exit 1/' $boot/cloud-config";
+      await worker.launch(machine.userData.replace("- boot_from ", `- ${sabotage}\n$&`));
       machine.expectBrokenBoot();
       await worker.completes("launch", "ABANDON");
       expect(reported()).toEqual([expect.stringContaining("stopped while writing the configuration")]);
