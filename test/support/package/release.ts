@@ -28,7 +28,7 @@ export class PythonProject {
     // Otherwise, jsii and cdktn would write to the home folder.
     const caches = { JSII_RUNTIME_PACKAGE_CACHE_ROOT: join(this.folder, ".jsii"), CDKTF_HOME: join(this.folder, ".cdktf") };
     const PATH = `${dirname(findPython())}${delimiter}${process.env.PATH}`;
-    const env = { ...variables, PATH, ...UNATTENDED, DISABLE_VERSION_CHECK: "1", ...caches };
+    const env = { ...variables, PATH, JSII_NODE: undefined, ...UNATTENDED, DISABLE_VERSION_CHECK: "1", ...caches };
     const options = { cwd: this.folder, env, timeout: TIMEOUT, maxBuffer: 2 ** 28 };
     return (await promisify(execFile)("sh", ["-ec", commands], options)).stdout;
   }
