@@ -21,7 +21,7 @@ module.exports = {
     transform: {
       "/node_modules/(constructs|cdktf|@cdktf|commander)/.*[.]js$": `${RUNNER}/load-once.js`,
       [`${__dirname}/(lib|cli)/.*[.]ts$`]: `${RUNNER}/load-once.js`,
-      // It has only ES modules, which jest cannot require.
+      // fast-check has only ES modules, which jest cannot require. So does commander, which Node.js loads above.
       "/node_modules/fast-check/.*[.]js$": ["@swc/jest", SWC_OPTIONS],
       "[.]ts$": ["@swc/jest", SWC_OPTIONS],
     },

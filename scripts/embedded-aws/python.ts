@@ -6,7 +6,7 @@ import { announce } from "./activity";
 import { EMULATED_AWS, makeOnce, PROJECT, WORK } from "./folders";
 import { lastLine, SetupError } from "./setup-error";
 
-/** The oldest supported version. Checkov needs packages that have no build for the next one. */
+/** The oldest supported Python. Checkov needs packages that have no wheel for Python 3.15. */
 export const PYTHON_VERSION = readFileSync(join(PROJECT, ".python-version"), "utf8").trim();
 
 /** The path of a Python for the project's tools. */

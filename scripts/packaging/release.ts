@@ -43,7 +43,7 @@ function buildWheel(python: string, draft: string): void {
   run(python, "-m", "build", "--wheel", "--no-isolation", `--outdir=${draft}`, join(draft, "python"));
 }
 
-/** jsii would allow versions that no test runs. */
+/** Makes the wheel require `PYTHON_VERSION`, because jsii-pacmak allows older Pythons, which no test runs. */
 function requirePython(setupFile: string): void {
   const text = readFileSync(setupFile, "utf8").replace(/(?<="python_requires": ")[^"]*/, `>=${PYTHON_VERSION}`);
   writeFileSync(setupFile, text.replaceAll(/^ *"Programming Language :: Python :: 3\.\d+",\n/gm, ""));

@@ -143,7 +143,7 @@ export class ScalingProof {
 
     observe("scaling: a failed first boot abandons the launch at once", async () => {
       const { machine } = worker;
-      // The configuration comes from S3, so it can change only after the test of its checksum.
+      // The configuration comes from S3, so the test edits it after the machine has verified its checksum.
       const sabotage = "sed -i 's/cloud-init single --name write_files.*/exit 1/' $boot/cloud-config";
       await worker.launch(machine.userData.replace("- boot_from ", `- ${sabotage}\n$&`));
       machine.expectBrokenBoot();
