@@ -22,6 +22,10 @@ export interface Remedy {
   readonly replaced?: readonly string[];
 }
 
+export function consentsIn(refusals: readonly string[]): Set<string> {
+  return new Set(refusals.flatMap((refusal) => CONSENT.exec(refusal)?.[1].split(",") ?? []));
+}
+
 export function formerPathsIn(text: string): NonNullable<Variant["formerPaths"]> {
   return [...text.matchAll(FORMER_PATH)].map(([, path, former]) => [path, former] as const);
 }

@@ -5,7 +5,7 @@ import { layoutOf } from "../../../../cli/commands/review/output/layout";
 import { reviewOf, risksOf } from "../../../../cli/commands/review/review";
 import { isOfRecord } from "../../../../lib/contracts/stack/record-name";
 import { accepting } from "../../../support/steps/consent";
-import { CONSENT, FORMER_PATH, formerPathsIn, remediesFor, Remedy } from "./advice";
+import { CONSENT, consentsIn, FORMER_PATH, formerPathsIn, remediesFor, Remedy } from "./advice";
 import { Deployment } from "./deployment";
 import { riskyDifference } from "./difference";
 import { Edit } from "./edits";
@@ -158,11 +158,19 @@ export class Judge {
       return { findings: [] };
     }
 
-    const names = refusals.flatMap((refusal) => CONSENT.exec(refusal)?.[1] ?? []);
-    const stack = accepting(names, () => synthesize(this.deployment.program, variant));
+    const names = consentsIn(refusals);
+    const stack = accepting([...names], () => synthesize(this.deployment.program, variant));
     const { plan, errors } = await this.deployment.plan(stack);
     if (plan.errored === true) {
-      return { findings: [`the plan fails with the printed consent: ${errors}`] };
+      // Terraform skips what depends on a refused resource. So the next plan can find more losses, and adds them to the consent.
+      const next = failedChecks(plan, "refusals");
+      const addsNames = (refusal: string) => {
+        const printed = consentsIn([refusal]);
+        return printed.size > names.size && [...names].every((name) => printed.has(name));
+      };
+      return next.length > 0 && next.every(addsNames)
+        ? this.ofConsent(variant, next)
+        : { findings: [`the plan fails with the printed consent: ${errors}`] };
     }
 
     const transition = { plan, before: this.deployment.stack, after: stack };
