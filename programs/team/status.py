@@ -27,4 +27,5 @@ def report_application(step, share):
         return report({"application": None, "usage": None})
     readers = {"usage": lambda: usage_in(found), "traffic": lambda: own_traffic(share.get("metricsUrls", []), found["counters"])}
     figures = in_parallel(lambda name: readers[name](), readers, MEASURING_SECONDS)
-    report({"application": found, "usage": figures.get("usage"), "traffic": figures.get("traffic", [])})
+    unread = [{"unknown": "cannot read Traefik's metrics within %d seconds" % MEASURING_SECONDS}]
+    report({"application": found, "usage": figures.get("usage"), "traffic": figures.get("traffic", unread)})

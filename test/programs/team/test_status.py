@@ -80,6 +80,10 @@ class Status(ProgramCase):
                 self.traefik = in_turn(answer)
                 self.assertIn(cause, self.read()["traffic"][0]["unknown"])
 
+    def test_a_reading_without_a_result_is_not_a_missing_traefik(self):
+        self.traefik = in_turn('traefik_router_requests_total{code="200"} 1')
+        self.assertIn("cannot read Traefik's metrics", self.read()["traffic"][0]["unknown"])
+
     def test_an_application_without_an_http_route_has_no_counters(self):
         for labels in [{"traefik.enable": "false"}, {"traefik.tcp.routers.a.rule": "HostSNI(`*`)"}]:
             with self.case(labels):
