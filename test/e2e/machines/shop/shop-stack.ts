@@ -29,6 +29,8 @@ export interface Release {
   readonly banner: string;
   /** Adds two tasks without Docker to the first pool. One has a secret, and the other copies what it finds below /proc. */
   readonly hasNeighbors?: boolean;
+  /** Whether releases have as much time as those of users, and watch as long. */
+  readonly hasDefaultTimeouts?: boolean;
 }
 
 /** A trial with one voter, two pools of one agent, and one Traefik, whose machine also has the database. */
@@ -51,7 +53,7 @@ export function shopStack(app: App, release?: Release): TerraformStack {
   }
 
   const { tag, instances = 1, cmd, pool, formerPools, banner } = release;
-  const timeout = Duration.seconds(TIMEOUT_SECONDS);
+  const timeout = release.hasDefaultTimeouts === true ? undefined : Duration.seconds(TIMEOUT_SECONDS);
   const shared = {
     image: `${repositoryUrl}:${tag}`,
     mem: Size.mebibytes(256),

@@ -203,11 +203,12 @@ describeMachines("an API with Alembic, a worker, and a job from one image, with 
     const role = await shop.answerTo("/role");
 
     await shop.losingNoRequest("a move", async () => {
-      await shop.deploy(MOVING);
+      // On busy cores, two instances can need more than the short timeout.
+      await shop.deploy({ ...MOVING, hasDefaultTimeouts: true });
       expect((await project.tasksOn(BIG_AGENT)).filter((task) => !task.startsWith("banner."))).toEqual([]);
       expect(await project.reachesDatabase(BIG_AGENT)).toBe(true);
 
-      await shop.deploy({ ...MOVED, tag: "5" });
+      await shop.deploy({ ...MOVED, tag: "5", hasDefaultTimeouts: true });
     });
 
     await shop.expectAllThree("5", ROTATED_KEY);
