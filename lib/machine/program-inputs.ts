@@ -103,8 +103,10 @@ export interface TraefikIsolation {
   readonly entryPoints: readonly string[];
   /** The entry points that see a load balancer's address instead of the client's. */
   readonly behindBalancer: readonly string[];
-  /** A pattern for the labels of other proxies that set a login or an allow list. */
-  readonly ignoredProtections: string;
+  /** The providers besides Marathon and the library's file, which can have any middleware. */
+  readonly providers: readonly string[];
+  /** Patterns for the labels of other proxies that set a "login" or an "allow list". The first match counts. */
+  readonly ignoredProtections: ReadonlyArray<{ readonly name: string; readonly value: string; readonly protection: string }>;
   /** Patterns for a label's name in lower case and for its value, and the words for the log. */
   readonly harmfulLabels: ReadonlyArray<{ readonly name: string; readonly value: string; readonly harm: string }>;
 }

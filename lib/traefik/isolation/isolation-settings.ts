@@ -1,7 +1,8 @@
 import type { TraefikIsolation } from "../../machine/program-inputs";
-import { IGNORED_PROTECTION } from "../../marathon/applications/routes/restrictions";
+import { IGNORED_PROTECTIONS } from "../../marathon/applications/routes/restrictions";
 import { tagFilters } from "../configuration/version-2-options";
 import { behindBalancer } from "../labels/client-addresses";
+import { ownProviders } from "../labels/label-references";
 import { defaultEntryPoints, TraefikModel } from "../traefik-model";
 import { HARMFUL_LABELS } from "./label-harms";
 
@@ -16,7 +17,12 @@ export function isolationSettings(model: TraefikModel): TraefikIsolation {
     tagFilters: tagFilters(marathon),
     entryPoints: defaultEntryPoints(model),
     behindBalancer: behindBalancer(model),
-    ignoredProtections: IGNORED_PROTECTION.source,
+    providers: ownProviders(model),
+    ignoredProtections: IGNORED_PROTECTIONS.map(([protection, name, value]) => ({
+      name: name.source,
+      value: value?.source ?? "",
+      protection,
+    })),
     harmfulLabels: HARMFUL_LABELS.map(({ name, value, harm }) => ({ name: name.source, value: value?.source ?? "", harm })),
   };
 }

@@ -1,5 +1,6 @@
 // Reads a rule of Traefik 2. programs/installed/traefik/rule_terms.py does the same on the machines.
 
+import { hash } from "node:crypto";
 import { isUnresolved } from "../../machine/unresolved";
 
 /** A lowercase matcher and its argument. */
@@ -10,6 +11,7 @@ export type Term = readonly Condition[];
 
 const STRING = /`[^`]*`|"(?:[^"\\]|\\.)*"/g;
 const TOKEN = new RegExp(String.raw`&&|\|\||\w+\s*\((?:\s*(?:${STRING.source})\s*,?)+\s*\)|\S`, "g");
+const ANY_PATH = /^\/\{\w+:\.[*+]\}$/;
 const MAX_TERMS = 10_000;
 
 /** Undefined if the rule is unreadable. */
@@ -41,7 +43,8 @@ function readOperand(tokens: string[]): Term[] | undefined {
   const token = tokens.shift() ?? "";
   if (token === "!") {
     const negated = readOperand(tokens);
-    return negated && [[["not", JSON.stringify(negated)]]];
+    // The text itself would double its escapes at each level.
+    return negated && [[["not", hash("sha256", JSON.stringify(negated))]]];
   }
   if (token === "(") {
     const terms = readAlternatives(tokens);
@@ -54,6 +57,10 @@ function readOperand(tokens: string[]): Term[] | undefined {
 
 function termsOfMatcher(matcher: string, list: string): Term[] {
   const values = (list.match(STRING) ?? []).map((each) => each.slice(1, -1));
+  const isForPath = ["path", "pathprefix"].includes(matcher);
+  if (isForPath && values.some((value) => ANY_PATH.test(value))) {
+    return [[["pathprefix", "/"]]];
+  }
   // Escapes, patterns, and wildcards are compared only as text. The brace of a token starts no pattern.
   if (values.some((value) => /\\|(?<![$#])\{|^\*$/.test(value))) {
     return [[["pattern", matcher + list]]];
@@ -61,7 +68,7 @@ function termsOfMatcher(matcher: string, list: string): Term[] {
   if (["host", "hostheader", "hostsni"].includes(matcher)) {
     return values.map((value) => [["host", isUnresolved(value) ? value : value.toLowerCase().replace(/\.+$/, "")]]);
   }
-  return ["path", "pathprefix"].includes(matcher) ? values.map((value) => [[matcher, value]]) : [[[matcher, values.join()]]];
+  return isForPath ? values.map((value) => [[matcher, value]]) : [[[matcher, values.join()]]];
 }
 
 /** Empty if the term is not limited to one host. */

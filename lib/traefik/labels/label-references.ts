@@ -93,7 +93,8 @@ function placeToDefine(kind: string, name: string): string {
 }
 
 /** Whether the library's file, Traefik itself, or a provider in `extraFlags` can have a definition. */
-function isElsewhere({ flags }: TraefikModel, kind: string, name: string): boolean {
+function isElsewhere(model: TraefikModel, kind: string, name: string): boolean {
+  const { flags } = model;
   const hasFlags = (prefix: string) => flags.some(([flag]) => `${flag}.`.toLowerCase().startsWith(`${prefix}.`.toLowerCase()));
   const [, provider = "marathon"] = name.split("@");
   if (kind === "certificatesResolvers") {
@@ -104,6 +105,12 @@ function isElsewhere({ flags }: TraefikModel, kind: string, name: string): boole
     (kind === "tls.options" && name === "default") ||
     (kind === "serversTransports" && name === "default@internal") ||
     (provider === "internal" && kind === "http.services") ||
-    (provider !== "marathon" && hasFlags(`providers.${provider}`))
+    ownProviders(model).includes(provider.toLowerCase())
   );
+}
+
+/** The providers in `extraFlags` whose definitions the library cannot see, in lower case. */
+export function ownProviders({ flags }: TraefikModel): string[] {
+  const names = flags.flatMap(([flag]) => /^providers\.([^.]+)/.exec(flag.toLowerCase())?.[1] ?? []);
+  return [...new Set(names)].filter((name) => name !== "marathon");
 }

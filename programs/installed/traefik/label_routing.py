@@ -104,6 +104,14 @@ class Routing(object):
         self.default_hosts = ("%s.%s" % (private_name, settings["domain"]), "%s.%s" % (public_name, settings["publicDomain"]))
         self.own_name = "_".join(parts)
 
+        # The logins and allow lists for other proxies.
+        self.ignored_protections = {
+            label: each["protection"]
+            for label, value in self.labels.items()
+            for each in reversed(settings["ignoredProtections"])
+            if re.search(each["name"], label, re.I) and re.search(each["value"], value, re.M)
+        }
+
         is_read = self.is_read(app)
         self.definitions = definitions_in(self.labels) if is_read else {}
         self.routers = []  # type: List[Router]

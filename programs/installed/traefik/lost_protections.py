@@ -9,9 +9,16 @@ from typing import Dict, Iterator, List, Optional, Tuple
 from programs.installed.traefik.label_routing import Options, Router, Routing, items_of, local_name
 from programs.installed.traefik.route_claims import Address
 from programs.installed.traefik.rule_terms import covers
+from programs.installed.traefik.usable_middlewares import is_usable, types_of
 
 # By protocol and name.
 Middlewares = Dict[Tuple[str, str], Options]
+
+# A plugin can restrict access in any way.
+REPLACING_TYPES = {
+    "login": {"basicauth", "digestauth", "forwardauth", "plugin"},
+    "allow list": {"ipallowlist", "ipwhitelist", "plugin"},
+}
 
 
 def middlewares_in(routings):
@@ -26,12 +33,12 @@ def middlewares_in(routings):
 
 def middlewares_on(router, known):
     # type: (Router, Middlewares) -> Dict[str, Optional[Options]]
-    """Includes the members of chains, but nothing from other providers. An undefined middleware is None."""
+    """Includes the members of chains. A middleware that no label defines is None."""
     found = {}  # type: Dict[str, Optional[Options]]
     names = items_of(router.options, "middlewares")
     while names:
         name = local_name(names.pop())
-        if name not in found and "@" not in name:
+        if name not in found:
             found[name] = known.get((router.protocol, name))
             names += items_of(found[name] or {}, "chain.middlewares")
     return found
@@ -47,10 +54,9 @@ def lost_protections(routing, addresses, private, public):
     """`private` and `public` are the middlewares that the two processes of Traefik have."""
     settings = routing.settings
     routers = [router for router in routing.routers if router.protocol == "http"]
-    if routers and not any(router.options.get("middlewares") or checks_address(router) for router in routers):
-        for label in sorted(routing.labels):
-            if re.search(settings["ignoredProtections"], label, re.I):
-                yield "Traefik ignores its label %s, and no middleware replaces it" % label
+    for label, protection in sorted(routing.ignored_protections.items()) if routers else []:
+        if not any(replaces(router, protection, private) for router in routers):
+            yield "Traefik ignores its label %s, and no middleware replaces it" % label
 
     for router in routing.routers:
         if router.protocol != "udp" and set(router.reachable) & set(settings["behindBalancer"]):
@@ -60,11 +66,26 @@ def lost_protections(routing, addresses, private, public):
 
     for address in addresses:
         used = middlewares_on(address.router, public if address.place[0] == "public" else private)
-        missing = sorted(name for name in used if used[name] is None)
+        missing = sorted(name for name, options in used.items() if not can_exist(name, options, settings["providers"]))
         others = (each for each in addresses if each.place[0] == address.place[0] and each.router is not address.router)
         # Traefik drops a router that lacks a middleware.
         if missing and any(covers(each.term, address.term) for each in others):
             yield "%s lacks the middleware %s, and a wider router would serve its requests" % (address.router.subject, missing[0])
+
+
+def replaces(router, protection, known):
+    # type: (Router, str, Middlewares) -> bool
+    """A middleware of a different provider is unknown, so it counts."""
+    used = middlewares_on(router, known).values()
+    has_middleware = any(options is None or types_of(options) & REPLACING_TYPES[protection] for options in used)
+    return has_middleware or protection == "allow list" and checks_address(router)
+
+
+def can_exist(name, options, providers):
+    # type: (str, Optional[Options], List[str]) -> bool
+    if options is not None:
+        return is_usable(options)
+    return name == "next-task@file" or name.partition("@")[2] in providers
 
 
 def lists_peers(options):

@@ -3,6 +3,7 @@
 lib/traefik/isolation/rule-terms.ts does the same during synthesis.
 """
 
+import hashlib
 import re
 from typing import List, Optional, Tuple
 
@@ -12,6 +13,7 @@ Term = Tuple[Condition, ...]
 
 RULE_STRING = r'`[^`]*`|"(?:[^"\\]|\\.)*"'
 RULE_TOKEN = r"&&|\|\||\w+\s*\((?:\s*(?:%s)\s*,?)+\s*\)|\S" % RULE_STRING
+ANY_PATH = r"/\{\w+:\.[*+]\}\Z"
 MAX_TERMS = 10000
 
 
@@ -45,7 +47,8 @@ def read_operand(tokens):
     # type: (List[str]) -> List[Term]
     token = tokens.pop()
     if token == "!":
-        return [(("not", repr(read_operand(tokens))),)]
+        # The text itself would double its escapes at each level.
+        return [(("not", hashlib.sha256(repr(read_operand(tokens)).encode("utf-8")).hexdigest()),)]
     if token == "(":
         terms = read_alternatives(tokens)
         if tokens.pop() != ")":
@@ -55,6 +58,8 @@ def read_operand(tokens):
     name, arguments = token.split("(", 1)
     matcher = name.strip().lower()
     values = [each[1:-1] for each in re.findall(RULE_STRING, arguments)]
+    if matcher in ("path", "pathprefix") and any(re.match(ANY_PATH, value) for value in values):
+        return [(("pathprefix", "/"),)]
     # Escapes, patterns, and wildcards are compared only as text.
     if any(re.search(r"[\\{]|^\*$", value) for value in values):
         return [(("pattern", matcher + arguments),)]

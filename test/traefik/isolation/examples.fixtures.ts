@@ -17,6 +17,7 @@ export const TRAEFIKS = {
     extraFlags: {
       "entryPoints.http.forwardedHeaders.trustedIPs": "10.0.0.0/8",
       "entryPoints.tcp5432.proxyProtocol.insecure": "true",
+      "providers.http.endpoint": "http://127.0.0.1:9/traefik",
     },
   },
 } satisfies Record<string, Partial<TraefikDiscoveryProps>>;
@@ -33,6 +34,7 @@ const HOST = "Host(`h~`)";
 const ALL = "HostSNI(`*`)";
 const PORT = { "loadbalancer.server.port": "index:0" };
 const LOGIN = middleware("m~", { "basicauth.users": "a:b" });
+const WITH_LOGIN = { ...LOGIN, ...router("a~", { middlewares: "m~" }) };
 const ALLOWED = middleware("m~", { "ipallowlist.sourcerange": "10.0.0.0/8" });
 const LIST = { ...router("a~", { middlewares: "m~" }), ...ALLOWED };
 const DEPTH = middleware("m~", { "ipallowlist.ipstrategy.depth": "1" });
@@ -43,6 +45,12 @@ const rules = (...texts: string[]) => texts.map((rule, index) => router(`r${inde
 const label = (name: string, value: string, words: string): Example => [`${name}=${value}`, [{ [name]: value }], words];
 const hostless = (rule: string): Example => [rule, rules(rule), "not limited to named hosts", "other hosts"];
 const competing = (name: string, applications: Labels[]): Example => [name, applications, "would take requests of", "competes"];
+const withoutLogin = (name: string, labels: Labels): Example => [
+  `${name} for a part of a host`,
+  [{ ...ADMIN, ...labels }],
+  "would serve the requests of admin~",
+  "lacks the middleware m~",
+];
 
 const PLAIN: Example[] = [
   label("traefik.http.routers.r].rule", HOST, "stray bracket"),
@@ -93,6 +101,8 @@ const PLAIN: Example[] = [
 
   competing("one host", rules(HOST, HOST)),
   competing("one host in two spellings", rules(HOST, "PathPrefix(`/`) && Host(`x~`, `H~.`)")),
+  competing("a pattern for all paths", rules(HOST, `${HOST} && PathPrefix(\`/{path:.*}\`)`)),
+  ["many negations", rules(`${HOST} && ${"!".repeat(60)}Path(\`/a\`)`)],
   competing("a default name", [{}, ...rules("Host(`a~.marathon`)")]),
   competing("a host above a path", [...rules(`${HOST} && Path(\`/api\`)`), router("b~", { rule: HOST, priority: "100" })]),
   competing(
@@ -117,7 +127,7 @@ const PLAIN: Example[] = [
   ["the name of a default router", [{}, router("a~", { rule: HOST })], "the HTTP router a~"],
   ["the name of a service", [service("web~", PORT), service("web~", PORT)], "the HTTP service web~"],
   ["the name of a default service", [{}, service("a~", PORT)], "the HTTP service a~"],
-  ["the name of a middleware", [LOGIN, middleware("m~", { "basicauth.users": "a:c" })], "the HTTP middleware m~"],
+  ["the name of a middleware", [WITH_LOGIN, middleware("m~", { "basicauth.users": "a:c" })], "the HTTP middleware m~"],
   [
     "headers in two spellings",
     ["A", "a"].map((name) => middleware("m~", { [`headers.customRequestHeaders.${name}`]: "b" })),
@@ -125,13 +135,29 @@ const PLAIN: Example[] = [
   ],
   ["a replica without the login", [{ ...REPLICA, ...LOGIN, ...router("web~", { middlewares: "m~" }) }, REPLICA], "web~"],
   ["a replica", [REPLICA, { ...REPLICA, ...service("web~", { "loadbalancer.server.port": "80" }) }]],
-  ["equal middlewares", [LOGIN, middleware("m~", { "BasicAuth.Users": "a:b" })]],
+  ["equal middlewares", [WITH_LOGIN, middleware("m~", { "BasicAuth.Users": "a:b" })]],
   ["an ID that starts like an entry point, with only that one", [{}, { id: "/http-a~" }]],
 
   ["the login of marathon-lb", [{ HAPROXY_0_AUTH: "staff:a:b" }], "ignores the label HAPROXY_0_AUTH", "label HAPROXY_0_AUTH"],
   ["the allow list of marathon-lb", [{ HAPROXY_0_BACKEND_NETWORK_ALLOWED_ACL: "10.0.0.0/8" }], "NETWORK_ALLOWED_ACL"],
   ["the login of Traefik 1", [{ "traefik.frontend.auth.basic": "a:b" }], "label traefik.frontend.auth.basic"],
-  ["a login for both proxies", [{ HAPROXY_0_AUTH: "staff:a:b", ...LOGIN, ...router("a~", { middlewares: "m~" }) }]],
+  ["a login for both proxies", [{ HAPROXY_0_AUTH: "staff:a:b", ...WITH_LOGIN }]],
+  [
+    "the login of Traefik 1 beside a different middleware",
+    [{ "traefik.frontend.auth.basic": "a:b", ...router("a~", { middlewares: "m~" }), ...middleware("m~", { compress: "true" }) }],
+    "label traefik.frontend.auth.basic",
+  ],
+  ["an allow list in place of a login", [{ HAPROXY_0_AUTH: "staff:a:b", ...LIST }], "label HAPROXY_0_AUTH"],
+  ["a login in HAProxy's own words", [{ HAPROXY_0_BACKEND_HEAD: "backend a\n  http-request auth" }], "HAPROXY_0_BACKEND_HEAD"],
+  ["a template of HAProxy without a rule", [{ HAPROXY_0_BACKEND_HEAD: "backend a\n  # http-request deny" }]],
+  ...["m~@docker", "m~@file"].map((name) => withoutLogin(name, { ...LOGIN, ...router("admin~", { middlewares: name }) })),
+  withoutLogin("a user without a name", middleware("m~", { "basicauth.users": "a:b, hash" })),
+  withoutLogin("a digest without a realm", middleware("m~", { "digestauth.users": "a:b" })),
+  withoutLogin("a login with a second type", { ...LOGIN, ...middleware("m~", { compress: "true" }) }),
+  ...["10.0.0.0/33", "office", ""].map((range) =>
+    withoutLogin(`the range "${range}"`, middleware("m~", { "ipallowlist.sourcerange": range })),
+  ),
+  ["valid ranges for a part of a host", [{ ...ADMIN, ...middleware("m~", { "ipallowlist.sourcerange": "::1, 10.0.0.0/8" }) }]],
   ["a missing login for a part of a host", [ADMIN], "would serve the requests of admin~", "lacks the middleware m~"],
   [
     "a missing login beside a fallback",
@@ -184,6 +210,7 @@ const ALL_EXAMPLES: Record<Kind, Example[]> = {
   tagged: [["one host behind two Traefiks", tagged("out", "internet", "inner")], competing("one host", tagged("a, in", "inner"))],
   proxied: [
     ["an allow list behind the user's proxy", [{ ...LIST, ...DEPTH }]],
+    ["a login of the user's provider", [{ ...ADMIN, ...router("admin~", { middlewares: "login@http" }) }]],
     ["the PROXY protocol", [tcp("a~", { rule: "ClientIP(`10.0.0.0/8`)", entrypoints: "tcp5432" })]],
   ],
 };

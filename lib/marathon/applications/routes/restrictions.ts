@@ -19,21 +19,26 @@ const RESTRICTIONS: ReadonlyArray<readonly [Restriction, option: RegExp, value?:
   ["choice of entry points", /^routers\.tls\.options$/i],
 ];
 
+const OF_HAPROXY = /^HAPROXY_\d+_/i;
+
 /** The labels of marathon-lb. Most of them replace a part of HAProxy's configuration, which can have its own rules. */
 const OF_MARATHON_LB: typeof RESTRICTIONS = [
-  ["login", /_\d+_AUTH$/i],
-  ["allow list", /_\d+_BACKEND_NETWORK_ALLOWED_ACL$/i],
-  ["rule", /_\d+_PATH$/i, /[^/\s]/],
-  ["login", /./, /\bhttp_auth\w*\(|\bhttp-request\s+auth\b|\bverify\s+required\b/],
-  ["allow list", /./, /^[^#\n]*\b(http-request\s+(deny|reject|tarpit)|tcp-request\s+\w+\s+reject|block\s+(if|unless))\b/m],
+  ["login", /^HAPROXY_\d+_AUTH$/i],
+  ["allow list", /^HAPROXY_\d+_BACKEND_NETWORK_ALLOWED_ACL$/i],
+  ["rule", /^HAPROXY_\d+_PATH$/i, /[^/\s]/],
+  ["login", OF_HAPROXY, /\bhttp_auth\w*\(|\bhttp-request\s+auth\b|\bverify\s+required\b/],
+  ["allow list", OF_HAPROXY, /^[^#\n]*\b(http-request\s+(deny|reject|tarpit)|tcp-request\s+\w+\s+reject|block\s+(if|unless))\b/m],
 ];
 
-/** The plain forms of the logins and allow lists that Traefik 2 ignores. The task filter gets this pattern, so Python must understand it too. */
-export const IGNORED_PROTECTION =
-  /^(traefik\.(?!http\.|tcp\.|udp\.)(.+\.)?frontend\.(auth|whitelist)|haproxy_\d+_(auth|backend_network_allowed_acl)$)/i;
+/** The logins and allow lists that Traefik 2 ignores. The first match counts. The task filter gets these patterns, so Python must understand them too. */
+export const IGNORED_PROTECTIONS: typeof RESTRICTIONS = [
+  ["login", /^traefik\.(?!http\.|tcp\.|udp\.)(.+\.)?frontend\.auth/i],
+  ["allow list", /^traefik\.(?!http\.|tcp\.|udp\.)(.+\.)?frontend\.whitelist/i],
+  ...OF_MARATHON_LB.filter(([restriction]) => restriction !== "rule"),
+];
 
 export function isOfMarathonLb(label: string): boolean {
-  return /^HAPROXY_\d+_/i.test(label);
+  return OF_HAPROXY.test(label);
 }
 
 /** How a label for marathon-lb, or for any version of Traefik, restricts access, if it does. */

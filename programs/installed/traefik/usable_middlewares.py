@@ -1,0 +1,38 @@
+"""The mistakes in a login or an allow list for which Traefik 2 drops it, together with its routers."""
+
+import socket
+from typing import Set
+
+from programs.installed.traefik.label_routing import Options, items_of
+
+# The number of colons in each user.
+LOGINS = {"basicauth": 1, "digestauth": 2}
+
+
+def types_of(options):
+    # type: (Options) -> Set[str]
+    return {name.split(".")[0] for name, value in options.items() if "." in name or value.lower() == "true"}
+
+
+def is_usable(options):
+    # type: (Options) -> bool
+    types = types_of(options)
+    if len(types) != 1:
+        return False
+    kind = types.pop()
+    if kind in LOGINS:
+        return all(user.count(":") == LOGINS[kind] for user in items_of(options, kind + ".users"))
+    if kind in ("ipallowlist", "ipwhitelist"):
+        blocks = items_of(options, kind + ".sourcerange")
+        return bool(blocks) and all(map(is_block, blocks))
+    return True
+
+
+def is_block(text):
+    # type: (str) -> bool
+    address, slash, length = text.partition("/")
+    try:
+        bits = 8 * len(socket.inet_pton(socket.AF_INET6 if ":" in address else socket.AF_INET, address))
+        return not slash or length.isdigit() and int(length) <= bits
+    except (socket.error, TypeError, ValueError):
+        return False
