@@ -2,6 +2,7 @@ import { Construct } from "constructs";
 import { AppMessages } from "./app-messages";
 import { ConfigurationError, ErrorDetails } from "./errors";
 import { useOriginsOf } from "./file-origins";
+import { TerraformStack } from "./terraform";
 import { WarningDetails } from "./warning-ids";
 import { isAcknowledged, warn } from "./warnings";
 
@@ -27,15 +28,16 @@ export function checkLater(scope: Construct, check: () => Findings): void {
     const { errors = [], warnings = [], risks = [] } = check();
     warnings.forEach((details) => details && warn(scope, details.id, textOf(details)));
     const unaccepted = risks.map((risk) =>
-      risk === undefined || isAcknowledged(scope, risk.id) ? undefined : withConsent(risk),
+      risk === undefined || isAcknowledged(scope, risk.id) ? undefined : withConsent(scope, risk),
     );
     return [...errors, ...unaccepted].flatMap((details) => (details === undefined ? [] : textOf(details)));
   };
   scope.node.addValidation({ validate });
 }
 
-function withConsent(risk: WarningDetails): ErrorDetails {
-  return { ...risk, fix: `${risk.fix}. To accept this risk, call Warnings.of(stack).acknowledge("${risk.id}")` };
+function withConsent(scope: Construct, risk: WarningDetails): ErrorDetails {
+  const call = `Warnings.of(stack).acknowledge("${risk.id}") with the stack ${TerraformStack.of(scope).node.id}`;
+  return { ...risk, fix: `${risk.fix}. To accept this risk, call ${call}` };
 }
 
 /**

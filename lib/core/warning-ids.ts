@@ -172,6 +172,7 @@ export const WARNING_IDS = [
   "unresolved-application-name",
   "untested-jenkins",
   "unused-file-setting",
+  "unused-protection",
   "unused-volume",
   "update-blocked-by-port",
   "wide-operator-cidrs",

@@ -16,6 +16,7 @@ import { definitionWarnings, unusableLabels } from "./labels/label-checks";
 import { Definitions, isEnabled } from "./labels/label-definitions";
 import { referenceWarnings, usesOf } from "./labels/label-references";
 import { lostMiddlewares } from "./labels/lost-middlewares";
+import { unusedProtections } from "./labels/unused-protections";
 import { nameInDomain, privateHost, publicHost } from "./network/default-hosts";
 import { checkPublicHost, isAlias, missingRecord } from "./network/public-hosts";
 import { isWithin } from "./network/traefik-domain";
@@ -43,6 +44,8 @@ export function traefikProxy(
       ...(isVersion2(model.version) ? neighbors.errorsOf(application) : []),
       ...(isHiddenByTags(model.marathon, application.labels) ? [] : lostRestrictions(model, definitions, application)),
     ],
+    unusedProtections: (application) =>
+      isVersion2(model.version) && isEnabled(model, application) ? unusedProtections(model, definitions, application) : [],
     checkNames: (application) =>
       hasUsableLabels(application)
         ? [

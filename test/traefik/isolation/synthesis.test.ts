@@ -61,6 +61,11 @@ describe("synthesis", () => {
       "use the entry point tcp5432 differently",
     ],
     [
+      "a login that its route does not name",
+      [{ id: "/open", routes: [{}], labels: { "traefik.http.middlewares.forgotten.basicauth.users": "a:b" } }],
+      "the middleware forgotten of the application /open protects nothing",
+    ],
+    [
       "an invalid login for a part of a host",
       [
         {
@@ -79,7 +84,7 @@ describe("synthesis", () => {
     const [one, two] = ["One", "Two"].map((id) => new TerraformVariable(cluster.stack, id, { type: "string" }).stringValue);
     const login = (users: string) => ({ "traefik.http.middlewares.login.basicauth.users": users });
     const applications: Application[] = [
-      { id: "/i", labels: { [`${R}.i.rule`]: one, ...login(one) } },
+      { id: "/i", labels: { [`${R}.i.rule`]: one, [`${R}.i.middlewares`]: "login", ...login(one) } },
       { id: "/j", labels: { [`${R}.j.rule`]: `Host(\`${one}\`)`, ...login(two) } },
       { id: "/k", labels: { [`${R}.k.rule`]: "Path(`/`)", [`${R}.k.priority`]: one } },
     ];

@@ -26,6 +26,8 @@ export interface Proxy {
   serve(application: Workload): Served;
   /** Why an application would harm others, or lose a login or a different restriction. */
   checkLabels?(application: Workload): ErrorDetails[];
+  /** The logins and allow lists that an application defines, and that nothing uses. */
+  unusedProtections?(application: Workload): WarningDetails[];
   /** Why requests would fail because of names that the whole app defines: those in labels, and those of DNS records. */
   checkNames(application: Workload): WarningDetails[];
 }
@@ -86,6 +88,7 @@ export function addToRouting(
     const unread = unreadLabels(workload, isPod ? definition : { ...definition, labels: {} }, { isPod, isServed });
     return {
       errors: [...(routing.errors ?? []), ...(unread.errors ?? [])],
+      risks: routing.risks,
       warnings: [...(routing.warnings ?? []), ...(unread.warnings ?? [])],
     };
   };
@@ -159,6 +162,7 @@ function checkRouting({ proxies, routing, isImported }: Service, application: Wo
       ...proxies.flatMap((proxy) => proxy.checkLabels?.(application) ?? []),
       ...defaultNames.map((name) => claim(routing, application, { internetFacing: false, path: "" }, name)),
     ],
+    risks: proxies.flatMap((proxy) => proxy.unusedProtections?.(application) ?? []),
     warnings: [
       ...served.flatMap(({ warnings }) => warnings),
       ...proxies.flatMap((proxy) => proxy.checkNames(application)),
