@@ -11,6 +11,7 @@ import { HttpsEntrance } from "../../nodes/https-entrance";
 import { beforeSynthesis } from "../../terraform/before-synthesis";
 import { addDependency } from "../../terraform/dependencies";
 import { TraefikAlias } from "../traefik-props";
+import { guardHiddenNames } from "./hidden-name-guard";
 import { branchOf, isInMainCertificate, isUnderWildcard, PublicModel } from "./public-model";
 import { isWithin } from "./traefik-domain";
 
@@ -47,6 +48,7 @@ export function addAliases(entrance: HttpsEntrance, model: PublicModel, releases
     replacements.forEach((step, host) => addDependency(step, [...entrance.prerequisites, ...ownReleases(host)]));
   })();
 
+  guardHiddenNames(entrance, model, () => [...records.keys(), ...addressedNames(entrance, model)]);
   checkLater(entrance, () => ({
     errors: [
       ...model.aliases.map((alias) => entrance.checkName("each domainName in publicHttps.aliases", alias)),
@@ -103,15 +105,23 @@ function hiddenDomains(entrance: HttpsEntrance, model: PublicModel): PublicDomai
   }
   const records = usersRecordsIn(entrance, hostedZoneId, model.domainName);
   const aliases = model.aliases.map(({ domainName }) => domainName);
-  const addressed = [
-    ...entrance.namesInZone(hostedZoneId),
-    ...aliases,
-    ...records.flatMap(({ name, isAddress }) => (isAddress ? name : [])),
-  ];
+  const addressed = addressedNames(entrance, model);
   const hiding = [...aliases, ...records.map(({ name }) => name)].filter((name) => isUnderWildcard(model, name));
   return [...new Set(hiding.map((name) => branchOf(model, name)))]
     .filter((name) => /^[a-z\d]/.test(name) && !addressed.includes(name))
     .map((domainName) => ({ domainName, hostedZoneId, hasWildcard: false }));
+}
+
+/** The names that have an address because the program asks for it. */
+function addressedNames(entrance: HttpsEntrance, { hostedZoneId, domainName, aliases }: PublicModel): string[] {
+  if (hostedZoneId === undefined) {
+    return [];
+  }
+  return [
+    ...entrance.namesInZone(hostedZoneId),
+    ...aliases.map((alias) => alias.domainName),
+    ...usersRecordsIn(entrance, hostedZoneId, domainName).flatMap(({ name, isAddress }) => (isAddress ? name : [])),
+  ];
 }
 
 function unserved(host: string): ErrorDetails {
