@@ -1,5 +1,5 @@
 import { parameterNames, secretsOf } from "../../cli/secrets/generated";
-import { MesosCluster } from "../../lib";
+import { MesosCluster, NodeRole } from "../../lib";
 import { DEFAULT_KEY } from "../../lib/contracts/secrets/default-key";
 import { newStack, Synthesized } from "../support/cluster";
 import { DEPLOY_POLICY } from "./deploy-policy";
@@ -50,6 +50,22 @@ test.each(["Cluster/Nodes", "Cluster/Agents/Nodes", "Cluster/Jenkins/Nodes"])(
     expect(await wrongDecisions(policies, { denied: [decrypt("alias/other"), decrypt(DEFAULT_KEY, {})] })).toEqual([]);
   },
 );
+
+test("a role that the user extends decrypts only its own secrets, even with AWS's policy for Systems Manager", async () => {
+  const own = newStack();
+  NodeRole.of(new MesosCluster(own, "Cluster", { name: "prod" }).agents.nodes);
+  // The evaluator knows no keys of an encryption context, so a different text key stands in.
+  const ofRole = JSON.stringify(rolesOf(own).get("Cluster/Agents/Nodes")).replace(
+    "kms:EncryptionContext:PARAMETER_ARN",
+    "kms:RequestAlias",
+  );
+  const policies = [...JSON.parse(ofRole), managedPolicy("AmazonSSMManagedInstanceCore")];
+  const listed = [...secretsOf(Synthesized.of(own).json, ({ nodes }) => nodes === "test/Cluster/Agents/Nodes").keys()];
+  const reading = (name: string) => decrypt(DEFAULT_KEY, { ...throughSsm, "kms:RequestAlias": arn("ssm", `parameter${name}`) });
+  const denied = ["/mesos/prod/tls/authority-key", listed[0].replace("/prod/", "/staging/")].map(reading);
+
+  expect(await wrongDecisions(policies, { allowed: listed.map(reading), denied })).toEqual([]);
+});
 
 test("the manual's policy for deployments can create the key, and move secrets to it", async () => {
   const allowed: Call[] = [

@@ -99,14 +99,21 @@ export function secretsPolicy(secrets: readonly SecretReference[], denies: boole
     },
   ];
   const withoutDeny = [{ Effect: "Allow", Action: SYSTEMS_MANAGER, Resource: "*" }, ...allow("ssm:GetParameter", parameters)];
+  // Without the deny statement, any further policy could read other parameters. The key belongs to one account and one region.
+  const ownParameters = {
+    "kms:EncryptionContext:PARAMETER_ARN": parameters.map((arn) => `*:parameter/${arn.slice(parameterPrefix.length)}`),
+  };
   return JSON.stringify({
     Version: "2012-10-17",
     Statement: [
       ...(denies ? withDeny : withoutDeny),
       ...decrypt("ssm"),
-      // Any parameter can be a generated one. The statements above decide which of them Systems Manager decrypts for this role.
+      // Any parameter can be a generated one.
       ...allow("kms:Decrypt", parameters.length === 0 ? [] : ["*"], {
-        Condition: { StringLike: viaService("ssm"), "ForAnyValue:StringEquals": { "kms:ResourceAliases": DEFAULT_KEY } },
+        Condition: {
+          StringLike: { ...viaService("ssm"), ...(!denies && ownParameters) },
+          "ForAnyValue:StringEquals": { "kms:ResourceAliases": DEFAULT_KEY },
+        },
       }),
       ...allow("secretsmanager:GetSecretValue", resources("secretsmanager")),
       ...decrypt("secretsmanager"),
