@@ -35,7 +35,7 @@ const LITERAL_PATH = /^\/[^\s$]*$/;
 /** The files that the images read without an option. */
 const CONFIGURATION = /^\/etc\/(mysql|my\.cnf|cassandra)/;
 
-const MOVES_DATA = /^-[Df]|datadir|data_directory|dbpath|config|defaults/;
+const MOVES_DATA = /^-[Df]|datadir|data[_-]directory|dbpath|config[_-]file|^--config|^--defaults-/;
 
 /** Whether an image is one of the official databases, whatever it runs. */
 export function isDatabaseImage(image = ""): boolean {

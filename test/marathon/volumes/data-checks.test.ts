@@ -51,6 +51,13 @@ test.each<[...Case, string]>([
   ["a mount above the image's volume", "postgres:17", [DATA, mapped("/var/lib/postgresql")], {}, `writes to ${POSTGRES},`],
   ["a database in the sandbox", "docker.io/library/mongo:7", [mapped("/data/db")], {}, "which no volume keeps"],
   ["a database without any volume", "mysql:5.7", [], { args: ["--skip-log-bin"] }, "also needs a new ID"],
+  [
+    "an option with the word defaults",
+    "mysql:8.4",
+    [],
+    { args: ["--explicit_defaults_for_timestamp=1"] },
+    "which no volume keeps",
+  ],
   ["--datadir beside the volume", "mysql:8", [DATA, mapped("/var/lib/mysql")], { args: ["--datadir=/db"] }, "writes to /db,"],
   ["the last --datadir", "mariadb", [], { args: ["--defaults-file=/my.cnf", "--datadir=/a", "--datadir=/b"] }, "writes to /b,"],
   ["--dbpath without a volume", "mongo", [], { args: ["mongod", "--dbpath", "/db"] }, "writes to /db,"],
