@@ -11,6 +11,9 @@ import type { ZooKeeperModel } from "./zookeeper-model";
 const MIN_TICKS = 2;
 const MAX_TICKS = 20;
 
+/** What Mesos, Marathon, and Metronome ask for by default, in milliseconds. */
+const DEFAULT_SESSION = 10_000;
+
 /** What an ensemble grants its clients. They are created later, and state what they need. */
 export class ClientLimits {
   /** In milliseconds, if a client needs more than ZooKeeper's default. */
@@ -35,15 +38,15 @@ export class ClientLimits {
   }
 
   /**
-   * Makes the ensemble grant a session, or refuses it.
+   * Makes the ensemble grant a session, or refuses it. A limit that the user has set wins over the client's default.
    *
    * @param client path of the construct with the property
    */
   public grantSession(client: string, property: string, timeout: Duration | undefined): void {
-    const wanted = timeout?.toMilliseconds();
+    const wanted = timeout?.toMilliseconds() ?? DEFAULT_SESSION;
     const [tick, min, max] = ["tickTime", "minSessionTimeout", "maxSessionTimeout"].map((key) => this.valueOf(key));
     // References are negative numbers.
-    if (wanted === undefined || tick === undefined || [wanted, tick, min, max].some((each) => !((each ?? 1) > 0))) {
+    if (tick === undefined || [wanted, tick, min, max].some((each) => !((each ?? 1) > 0))) {
       return;
     }
 
@@ -56,16 +59,17 @@ export class ClientLimits {
         remedy: bySettings("zkSessionTimeout"),
       });
     const [shortest, longest] = [min ?? MIN_TICKS * tick, max ?? MAX_TICKS * tick];
-    if (wanted < shortest) {
+    // Adopted hosts keep the settings with which they run.
+    const isLimited = max !== undefined || this.isAdopted;
+    if (timeout !== undefined && wanted < shortest) {
       const setting = min === undefined ? "tickTime" : "extraConfig.minSessionTimeout";
       throw refusal("at least", shortest, `increase it, or reduce the ensemble's ${setting}`);
     }
-    // Adopted hosts keep the settings with which they run.
-    if (wanted > longest && (max !== undefined || this.isAdopted)) {
+    if (timeout !== undefined && wanted > longest && isLimited) {
       throw refusal("at most", longest, `reduce it, or set the ensemble's maxSessionTimeout to ${timeout}`);
     }
 
-    if (wanted > (this.longestSession ?? longest)) {
+    if (!isLimited && wanted > (this.longestSession ?? longest)) {
       this.longestSession = Math.ceil(wanted);
       this.refresh();
     }

@@ -26,6 +26,8 @@ describe("sessions", () => {
     ["the longest", { masters: { flags: session(70) }, marathon: { options: session(50) } }, ["70000"]],
     ["none within 20 ticks", { marathon: { options: session(40) } }, []],
     ["none within 20 longer ticks", { zooKeeper: { tickTime: Duration.seconds(3) }, marathon: { options: session(60) } }, []],
+    ["the clients' default, with short ticks", { zooKeeper: { tickTime: Duration.milliseconds(200) } }, ["10000"]],
+    ["the user's limit below that default", { zooKeeper: { maxSessionTimeout: Duration.seconds(8) } }, ["8000"]],
     ["the user's value", { zooKeeper: { maxSessionTimeout: Duration.minutes(3) }, agents: { flags: session(90) } }, ["180000"]],
   ])("maxSessionTimeout follows %s", (_, props, expected) => {
     expect(master(props).match(/(?<=^maxSessionTimeout=).*/gm) ?? []).toEqual(expected);
