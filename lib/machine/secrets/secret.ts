@@ -72,7 +72,7 @@ export class Secret {
     if (!isUnresolved(name)) {
       if (typeof name !== "string" || name.length > MAX_PARAMETER_NAME_LENGTH || !PARAMETER_NAME.test(name)) {
         throw new ConfigurationError("Secret", {
-          what: "name must be the name of a Systems Manager parameter, not its ARN",
+          what: `name must be the name of a Systems Manager parameter${/^arn:/.test(name) ? ", not its ARN" : ""}`,
           got: name,
           fix: "use letters, digits, and . _ - with / before each of at most 15 levels, such as /mesos/marathon/secret",
         });
