@@ -45,7 +45,9 @@ const { VENDORS } = require("${lib}/machine/software/vendors.ts");
 VENDORS.clusterd.fingerprint = "${VENDORS.clusterd.fingerprint}";
 VENDORS.jenkinsForApt.fingerprint = "${VENDORS.jenkinsForApt.fingerprint}";
 require("${lib}/packages/dcos-installer.ts").DCOS_INSTALLER.sha1 = "${DCOS_INSTALLER.sha1}";
-require("${lib}/packages/zookeeper-packages.ts").ZOOKEEPER_RELEASE.sha256 = "${ZOOKEEPER_RELEASE.sha256}";
+// 0.6.0 has no default archive.
+const { ZOOKEEPER_RELEASE = {} } = require("${lib}/packages/zookeeper-packages.ts");
+ZOOKEEPER_RELEASE.sha256 = "${ZOOKEEPER_RELEASE.sha256}";
 for (const plugin of module.exports.JenkinsPlugins.MESOS_2_0) plugin.sha256 = ${JSON.stringify(checksums)}[plugin.name];
 `;
 }
