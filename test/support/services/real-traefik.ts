@@ -32,15 +32,15 @@ function installedTraefik(): string {
   return join(condaPackage("traefik", VERSION), "bin/traefik");
 }
 
-/** Packs the real Traefik as the default amd64 release. Returns the archive and the list of checksums, keyed by URL. */
-export function realTraefikRelease(): Map<string, Buffer> {
+/** Packs the real Traefik as an amd64 release. Returns the archive and the list of checksums, keyed by URL. */
+export function realTraefikRelease(version = TRAEFIK_2): Map<string, Buffer> {
   const folder = join(WORK, `traefik-release-${VERSION}`);
   const program = installedTraefik();
   makeOnce(folder, (draft) => {
     mkdirSync(draft, { recursive: true });
     execFileSync("tar", ["-c", "-I", "gzip -1", "-f", join(draft, "archive"), "-C", dirname(program), "traefik"]);
   });
-  return traefikRelease(readFileSync(join(folder, "archive")));
+  return traefikRelease(readFileSync(join(folder, "archive")), version);
 }
 
 /** Packs a program as in a release of Traefik 2. */

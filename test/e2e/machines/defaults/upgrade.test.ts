@@ -1,6 +1,7 @@
 /** @needs MESOS_DEBS DCOS_INSTALLER */
 import { describeWithTerraform } from "../../../support/embedded-aws";
 import { describeMachines } from "../../../support/machine";
+import { realTraefikRelease } from "../../../support/services/real-traefik";
 import { STACK_NAME } from "../first-deployment/programs";
 import { User } from "../first-deployment/user";
 import { PlainProject } from "./plain-project";
@@ -8,11 +9,14 @@ import { COMPOSED } from "./programs";
 import { AGENT, userOfNextJob, usersOfApplication } from "./workloads";
 
 const RELEASE_0_6 = "36d78a36";
+const TRAEFIK_OF_0_6 = "2.11.64";
 const TIMEOUT = 3_600_000;
 
 /** Each construct's ID in a refusal, with one of its printed properties. */
 function printedProperties(output: string): string[][] {
-  const rows = output.matchAll(new RegExp(`- ${STACK_NAME}/(\\S+) would .*\\n[ │]+(.*)`, "g"));
+  // cdktf puts the stack's name before each piece of output.
+  const lines = output.replace(new RegExp(`\\n+${STACK_NAME} `, "g"), "\n");
+  const rows = lines.matchAll(new RegExp(`- ${STACK_NAME}/(\\S+) would .*\\n[\\s│]+(.*)`, "g"));
   const distinct = new Set([...rows].map(([, id, property]) => `${id}\n${property.replace(/ *\/\/.*/, "").trim()}`));
   return [...distinct].sort().map((row) => row.split("\n"));
 }
@@ -31,6 +35,7 @@ function describeUpgrade(): void {
 
   beforeAll(async () => {
     user = await User.start(COMPOSED);
+    realTraefikRelease(TRAEFIK_OF_0_6).forEach((content, url) => user.vendors.files.set(url, content));
     project = new PlainProject(user);
   }, TIMEOUT);
   afterAll(() => user?.stop());
