@@ -165,3 +165,9 @@ export function defaultEntryPoints(model: TraefikModel): string[] {
 export function healthPath({ version }: TraefikModel): string {
   return gte(version, "1.1.0") ? "/ping" : "/health";
 }
+
+/** The providers in `extraFlags` whose definitions the library cannot see, in lower case. */
+export function ownProviders({ flags }: TraefikModel): string[] {
+  const names = flags.flatMap(([flag]) => /^providers\.([^.]+)/.exec(flag.toLowerCase())?.[1] ?? []);
+  return [...new Set(names)].filter((name) => name !== "marathon");
+}

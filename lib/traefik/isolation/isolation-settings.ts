@@ -2,8 +2,7 @@ import type { TraefikIsolation } from "../../machine/program-inputs";
 import { IGNORED_PROTECTIONS } from "../../marathon/applications/routes/restrictions";
 import { tagFilters } from "../configuration/version-2-options";
 import { behindBalancer } from "../labels/client-addresses";
-import { ownProviders } from "../labels/label-references";
-import { defaultEntryPoints, TraefikModel } from "../traefik-model";
+import { defaultEntryPoints, ownProviders, TraefikModel } from "../traefik-model";
 import { HARMFUL_LABELS } from "./label-harms";
 
 /** What the task filter needs to keep the applications of Traefik 2 apart. */

@@ -1,7 +1,7 @@
 import { WarningDetails } from "../../core/warning-ids";
 import { Workload } from "../../marathon/applications/placement/workload";
 import { UNAVAILABLE } from "../daemon/task-filter";
-import { TraefikModel } from "../traefik-model";
+import { ownProviders, TraefikModel } from "../traefik-model";
 import { faultsOf } from "./label-checks";
 import { Definition, Definitions, definitionsOf, isPublic, listed, nameOf } from "./label-definitions";
 
@@ -107,10 +107,4 @@ function isElsewhere(model: TraefikModel, kind: string, name: string): boolean {
     (provider === "internal" && kind === "http.services") ||
     ownProviders(model).includes(provider.toLowerCase())
   );
-}
-
-/** The providers in `extraFlags` whose definitions the library cannot see, in lower case. */
-export function ownProviders({ flags }: TraefikModel): string[] {
-  const names = flags.flatMap(([flag]) => /^providers\.([^.]+)/.exec(flag.toLowerCase())?.[1] ?? []);
-  return [...new Set(names)].filter((name) => name !== "marathon");
 }
