@@ -112,6 +112,7 @@ export class LoopbackCluster {
       ":18088": `:${this.filterPort}`,
       "/etc/traefik": this.path(""),
       "/run/traefik": this.path("/run-traefik"),
+      "/var/lib/task-filter": this.path(""),
     };
     const replacements = Object.entries({ ...texts, ...local });
     for (const [path, content] of Object.entries(files).filter(([name]) => name.startsWith("/etc/traefik/"))) {

@@ -16,6 +16,8 @@ import { adaptsRoutes, isVersion2 } from "./traefik-binary";
 /** Updates restart services in the order of their names, and Traefik needs this one at its start. */
 export const FILTER_SERVICE = "task-filter";
 
+const STATE = `/var/lib/${FILTER_SERVICE}`;
+
 const PORT = 18_088;
 export const FILTER_ENDPOINT = `http://127.0.0.1:${PORT}`;
 
@@ -73,6 +75,7 @@ export function taskFilter(os: OperatingSystem, user: string, model: TraefikMode
     unavailable: isVersion2(version) ? `${UNAVAILABLE}@file` : null,
     starting: isVersion2(version) ? startingLabels(marathon) : undefined,
     isolation: isVersion2(version) ? isolationSettings(model) : undefined,
+    holders: isVersion2(version) ? `${STATE}/holders.json` : undefined,
     routes: adaptsRoutes(model) ? routeOptions(model) : undefined,
   };
   // Each version gets only its own code, because user data is small.
@@ -95,6 +98,7 @@ export function taskFilter(os: OperatingSystem, user: string, model: TraefikMode
   });
 
   return {
+    directories: isVersion2(version) ? [{ path: STATE, mode: "0700", owner: user }] : [],
     files: [
       { path: script, content: pythonProgram(program) },
       { path: file, content: `${jsonText(settings)}\n` },

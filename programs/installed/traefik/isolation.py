@@ -12,13 +12,17 @@ from programs.installed.traefik.claim_holders import Claimant, Holders
 from programs.installed.traefik.label_harms import harm_of_address_index
 from programs.installed.traefik.label_routing import Router, routing_inputs
 from programs.installed.traefik.lost_protections import lost_protections, middlewares_in
+from programs.installed.traefik.saved_holders import Keys, load_holders, save_holders
 from programs.shared.marathon_health import Json
 
 
 class Isolation(object):
-    def __init__(self, settings):
-        # type: (Json) -> None
+    def __init__(self, settings, holders_file):
+        # type: (Json, str) -> None
         self.settings = settings
+        self.holders_file = holders_file
+        # The claims that the last answer has granted. None before the first answer.
+        self.held = None  # type: Optional[Keys]
         self.lock = threading.Lock()
         self.holders = Holders()
         self.known = {}  # type: Dict[str, Claimant]
@@ -58,18 +62,22 @@ class Isolation(object):
         # type: (List[Claimant], Dict[str, str]) -> List[Claimant]
         """An application keeps its claims while it is unhealthy, but not after it was scaled to zero."""
         suspended = [each for each in claimants if not each.app["tasks"] and each.app.get("instances") == 0]
-        active = sorted(set(claimants) - set(suspended), key=self.seniority)
-        last, self.holders = self.holders, Holders()
+        last = load_holders(self.holders_file, claimants) if self.held is None else self.held
+        active = sorted(set(claimants) - set(suspended), key=lambda each: self.seniority(each, last))
+        self.holders = Holders()
         for each in active:
-            self.holders.add(each, last.keys.get(each.id, set()))
+            self.holders.add(each, last.get(each.id, set()))
         granted = list(filter(None, [self.grant(each, reasons) for each in active]))
+        if self.holders.keys != self.held:
+            save_holders(self.holders_file, self.holders.keys)
+        self.held = self.holders.keys
         # Its routers answer with 503, but could still change the TLS options of a host.
         return [each for each in suspended if not any(self.holders.name_conflicts(each))] + granted
 
-    def seniority(self, claimant):
-        # type: (Claimant) -> Tuple[bool, bool, Any, str]
+    def seniority(self, claimant, held):
+        # type: (Claimant, Keys) -> Tuple[bool, bool, Any, str]
         """The order for new claims. A holder that changes its labels precedes an application that waits for its route."""
-        is_waiting = claimant.id in self.reasons or claimant.id not in self.holders.keys
+        is_waiting = claimant.id in self.reasons or not held.get(claimant.id)
         changed_at = (claimant.app.get("versionInfo") or {}).get("lastConfigChangeAt", "")
         return is_waiting, claimant.is_by_hand, changed_at, claimant.id
 

@@ -13,6 +13,7 @@ This program is for Traefik 2, which has further settings:
 - `unavailable`: Traefik's service for applications without healthy tasks
 - `starting`: the labels of a route for all requests, which answers 503 until Marathon has answered once
 - `isolation`: the settings of isolation.py
+- `holders`: the file that keeps the holders of routes
 """
 
 import json
@@ -32,7 +33,7 @@ def main():
     with open(sys.argv[1]) as file:
         settings = json.load(file)
     service, labels = settings["unavailable"], settings["starting"]
-    isolation = Isolation(settings["isolation"])
+    isolation = Isolation(settings["isolation"], settings["holders"])
 
     def adapt(apps):
         # type: (List[Json]) -> List[Json]

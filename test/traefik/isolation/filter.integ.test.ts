@@ -106,9 +106,22 @@ describe.each(PYTHONS)("with %s, the task filter", (python) => {
       expect(await shown(at("first", "taken"), { id: "/second", labels })).toEqual(["/first"]);
     });
 
-    test("prefers a default route to a router in labels after its restart", async () => {
-      await cluster.startFilter(python);
+    test("leaves a host and a name to their holder through its own restarts, although the holder has changed last", async () => {
+      const withLogin = (id: string, users: string) => ({
+        id: `/${id}`,
+        labels: { "traefik.http.middlewares.staff.basicauth.users": users },
+      });
+      const holders = [at("keeper", "kept"), withLogin("named", "a:b")];
+      const rivals = [at("rival", "kept"), withLogin("renamed", "a:c")];
+      await shown(...holders);
 
+      for (let restart = 0; restart < 2; restart++) {
+        await cluster.startFilter(python);
+        expect(await shown(...rivals, ...holders)).toEqual(["/keeper", "/named"]);
+      }
+    });
+
+    test("prefers a default route to a router in labels if both are new", async () => {
       expect(await shown(at("old", "web.marathon"), { id: "/web" })).toEqual(["/web"]);
     });
 

@@ -1,0 +1,40 @@
+"""Keeps the holders of routes through a restart. Otherwise, a holder's latest release would make it the newer claimant."""
+
+import hashlib
+import json
+import os
+import sys
+from typing import Any, Dict, List, Set
+
+from programs.installed.traefik.claim_holders import Claimant
+
+# By the ID of an application.
+Keys = Dict[str, Set[Any]]
+
+
+def digest_of(key):
+    # type: (Any) -> str
+    """A claim can contain the users of a login."""
+    return hashlib.sha256(json.dumps(key, default=sorted).encode("ascii")).hexdigest()
+
+
+def load_holders(path, claimants):
+    # type: (str, List[Claimant]) -> Keys
+    try:
+        with open(path) as file:
+            saved = json.load(file)
+    except (EnvironmentError, ValueError) as error:
+        sys.stderr.write("No holders of routes are known, so the oldest definitions get them: %s\n" % error)
+        return {}
+    return {each.id: {key for key in each.keys if digest_of(key) in saved[each.id]} for each in claimants if each.id in saved}
+
+
+def save_holders(path, keys):
+    # type: (str, Keys) -> None
+    """A full disk must not stop the routing."""
+    try:
+        with open(path + ".new", "w") as file:
+            json.dump({app_id: sorted(map(digest_of, held)) for app_id, held in keys.items()}, file)
+        os.rename(path + ".new", path)
+    except EnvironmentError as error:
+        sys.stderr.write("The holders of routes cannot be saved: %s\n" % error)
