@@ -1,10 +1,10 @@
 import { WarningDetails } from "../../core/warning-ids";
 import { isVersion2 } from "../daemon/traefik-binary";
-import { Definitions } from "../labels/label-definitions";
+import { Definitions, middlewaresInFlag } from "../labels/label-definitions";
 import { referenceWarnings } from "../labels/label-references";
 import { ADDRESSES, ROUTER_TLS } from "../labels/label-schema";
 import { entryPointsOf, TraefikModel } from "../traefik-model";
-import { all, BOOLEAN, DURATION, INTEGER, items, listOf, matching, optionFault, Schema, SWITCH, TEXT } from "./option-schema";
+import { all, BOOLEAN, DURATION, INTEGER, listOf, matching, optionFault, Schema, SWITCH, TEXT } from "./option-schema";
 
 const UNCHECKED = { "**": TEXT };
 const FORMAT = matching(/^(common|json)$/, "common or json");
@@ -100,7 +100,7 @@ export function flagWarnings(model: TraefikModel, definitions: Definitions): War
     if (unknown !== undefined) {
       return [{ id: "unknown-entry-point", what, got: unknown, fix }];
     }
-    const uses = /\.http\.middlewares$/i.test(flag) ? items(value).map((name) => ["http.middlewares", name] as const) : [];
+    const uses = middlewaresInFlag(flag, value).map((name) => ["http.middlewares", name] as const);
     return referenceWarnings(model, definitions, { uses, user: `${flag} in extraFlags`, isPublic: false });
   });
 }

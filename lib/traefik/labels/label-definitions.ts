@@ -120,6 +120,11 @@ export function listed({ options }: Definition, option: string): string[] {
   return value === undefined || value === "" || isUnresolved(value) ? [] : items(value);
 }
 
+/** The names that a flag applies to all routers of an entry point. */
+export function middlewaresInFlag(flag: string, value: string): string[] {
+  return /\.http\.middlewares$/i.test(flag) ? items(value) : [];
+}
+
 export function nameOf({ kind, name, application }: Definition): string {
   return `the ${kind.replace(/^\w+\.|s$/g, "")} ${name} of ${application.subject}`;
 }

@@ -66,6 +66,20 @@ describe("synthesis", () => {
       "the middleware forgotten of the application /open protects nothing",
     ],
     [
+      "a login on a misspelled router",
+      [
+        {
+          id: "/typo",
+          labels: {
+            "traefik.http.routers.admin.rule": "Host(`admin.example.com`)",
+            "traefik.http.routers.amdin.middlewares": "staff",
+            "traefik.http.middlewares.staff.basicauth.users": "a:b",
+          },
+        },
+      ],
+      "the router amdin of the application /typo has only middlewares, so they protect its default host, but not the router admin",
+    ],
+    [
       "an invalid login for a part of a host",
       [
         {
