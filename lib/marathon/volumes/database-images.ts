@@ -45,7 +45,8 @@ export function isDatabaseImage(image = ""): boolean {
 
 /** `undefined` for other images, and if the definition can run a client or move the data to an unknown place. */
 export function dataFolderOf(container: TaskContainer): DataFolder | undefined {
-  const { image = "", command } = container;
+  const { image = "" } = container;
+  const command = serverArguments(container.command);
   const [, name, tag, digest] = OFFICIAL.exec(image) ?? [];
   const startsServer = command.length === 0 || /^(-.*|postgres|mysqld|mariadbd|mongod)$/.test(command[0]);
   if (!startsServer || command.some(isUnresolved)) {
@@ -73,6 +74,13 @@ export function dataFolderOf(container: TaskContainer): DataFolder | undefined {
 export function mayWriteElsewhere({ image = "", mounts }: TaskContainer): boolean {
   const isOfficial = /^(?:[^/]+$|(?:.+\/)?library\/|docker\.io\/)/.test(image);
   return mounts.some(({ path, persists }) => CONFIGURATION.test(path) || (!isOfficial && persists && posix.isAbsolute(path)));
+}
+
+/** A shell command with only plain words does the same as these arguments. The images' own entrypoint passes them on. */
+function serverArguments(command: readonly string[]): readonly string[] {
+  const words = command.length === 1 && /^[\w ./:=,@%+-]+$/.test(command[0]) ? command[0].trim().split(/ +/) : command;
+  const start = words.findIndex((word) => !/^(exec|(\/usr\/local\/bin\/)?docker-entrypoint\.sh)$/.test(word));
+  return words.slice(Math.max(start, 0));
 }
 
 /** Reads `--option=value` and `--option value`. */

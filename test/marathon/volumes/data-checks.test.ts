@@ -61,6 +61,8 @@ test.each<[...Case, string]>([
   ["--datadir beside the volume", "mysql:8", [DATA, mapped("/var/lib/mysql")], { args: ["--datadir=/db"] }, "writes to /db,"],
   ["the last --datadir", "mariadb", [], { args: ["--defaults-file=/my.cnf", "--datadir=/a", "--datadir=/b"] }, "writes to /b,"],
   ["--dbpath without a volume", "mongo", [], { args: ["mongod", "--dbpath", "/db"] }, "writes to /db,"],
+  ["a shell command", "postgres:17", [], { cmd: "exec docker-entrypoint.sh postgres -c fsync=on" }, "which no volume keeps"],
+  ["--dbpath in a shell command", "mongo", [], { cmd: "exec mongod --dbpath /db" }, "writes to /db,"],
   ["a copy in a registry", "registry.example.com/mysql:8", [], {}, "which no volume keeps"],
   ["a copy in a registry with a port", "localhost:5000/postgres:17", [], {}, "which no volume keeps"],
   ["a folder of the machine", "mongo", [ON_HOST], {}, "CLUSTER or LIKE on hostname"],
@@ -119,6 +121,7 @@ test.each<Case>([
   ["a folder of the machine that a persistent volume pins", "mongo", [ON_HOST, DATA, mapped("/logs")], {}],
   ["a different vendor's image in a registry", "registry.example.com/bitnami/mysql", [], {}],
   ["a volume of Docker", "mongo", [], parameter("mount", "source=db,target=/data/db")],
+  ["a shell command that moves the data", "postgres:17", [], { cmd: "exec docker-entrypoint.sh postgres -D /db" }],
   ["a client", "postgres:17", [], { cmd: "exec psql -f report.sql" }],
   ["a different vendor's image", "bitnami/mysql", [], {}],
 ])("accepts %s", (_, image, volumes, fields) => {
