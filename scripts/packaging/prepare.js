@@ -10,7 +10,7 @@ const LAST_OUTPUT = "build/LICENSES";
 
 /** @type {() => boolean} */
 function isCurrent() {
-  const code = ["lib", "cli"].flatMap((folder) => [
+  const code = ["lib", "cli", "programs"].flatMap((folder) => [
     folder,
     ...readdirSync(folder, { recursive: true }).map((file) => join(folder, file)),
   ]);
