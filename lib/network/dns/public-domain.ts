@@ -58,6 +58,7 @@ export function createCertificate(
     scope,
     { zoneId: hostedZoneId, name, account: accountOf(certificate) },
     resourceRecordValue,
+    terraformAddress(certificate),
   );
   new FormerValidationRecord(record);
 

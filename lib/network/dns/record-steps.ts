@@ -16,9 +16,23 @@ export interface RecordInZone {
   readonly account: Record<string, string>;
 }
 
-/** Writes ACM's record, which nothing ever deletes. Other certificates of the account can need it to renew, in any region. */
-export function writeValidationRecord(scope: Construct, record: RecordInZone, value: string): TerraformResource {
-  return recordStep(scope, "ValidationRecord", "write_validation_record", record, { TARGET: value });
+/**
+ * Writes ACM's record, which nothing ever deletes. Other certificates of the account can need it to renew, in any region.
+ *
+ * @param certificate its address. If its renewal waits for the record, somebody has deleted it, so the step runs again
+ */
+export function writeValidationRecord(
+  scope: Construct,
+  record: RecordInZone,
+  value: string,
+  certificate: string,
+): TerraformResource {
+  const step = recordStep(scope, "ValidationRecord", "write_validation_record", record, { TARGET: value });
+  step.addOverride(
+    "triggers_replace.renewal_waits",
+    `\${contains(${certificate}.renewal_summary[*].renewal_status, "PENDING_VALIDATION")}`,
+  );
+  return step;
 }
 
 /** Exchanges the addresses of a name for a load balancer. A record of Terraform cannot replace one of a different type. */

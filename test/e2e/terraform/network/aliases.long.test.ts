@@ -140,6 +140,23 @@ describeWithAws("public names", (aws) => {
     writeFileSync(file, state);
   });
 
+  test("get a deleted validation record back when the renewal waits for it", async () => {
+    const before = records();
+    const zone = ["--hosted-zone-id", hostedZoneId];
+    const sets = cli("route53", "list-resource-record-sets", ...zone, "--query", "ResourceRecordSets[?Type == 'CNAME']");
+    const Changes = sets.map((ResourceRecordSet: object) => ({ Action: "DELETE", ResourceRecordSet }));
+    cli("route53", "change-resource-record-sets", ...zone, "--change-batch", JSON.stringify({ Changes }));
+    expect(records()).not.toEqual(before);
+
+    // The emulated ACM renews nothing.
+    const file = join(folder, "terraform.tfstate");
+    const summary = { renewal_status: "PENDING_VALIDATION", renewal_status_reason: "", updated_at: "" };
+    const waiting = `"renewal_summary": ${JSON.stringify([summary])}`;
+    writeFileSync(file, readFileSync(file, "utf8").replaceAll('"renewal_summary": []', waiting));
+    await terraform.run("apply", "-auto-approve", "-refresh=false");
+    expect(records()).toEqual(before);
+  });
+
   test("leave the validation records after a destroy, and the manual's policy allows all of that", async () => {
     await terraform.run("destroy", "-auto-approve");
     expect(records()).toEqual(["CNAME _acm.example.com.", "CNAME _acm.www.example.com."]);
