@@ -35,7 +35,10 @@ const LITERAL_PATH = /^\/[^\s$]*$/;
 /** The files that the images read without an option. */
 const CONFIGURATION = /^\/etc\/(mysql|my\.cnf|cassandra)/;
 
-const MOVES_DATA = /^-[Df]|datadir|data[_-]directory|dbpath|config[_-]file|^--config|^--defaults-/;
+const MOVES_DATA = /^-[Df]|datadir|data[_-]directory|dbpath|config[_-]file|^--config(=|$)|^--defaults-/;
+
+/** A word of a shell command whose meaning is plain. Marathon's ports are the only variables that cannot move the data. */
+const PLAIN_WORD = /^(["']?)((?:[\w./:=,@%+-]|\$PORT\w*|\$\{PORT\w*\})+)\1$/;
 
 /** Whether an image is one of the official databases, whatever it runs. */
 export function isDatabaseImage(image = ""): boolean {
@@ -48,7 +51,7 @@ export function dataFolderOf(container: TaskContainer): DataFolder | undefined {
   const { image = "" } = container;
   const command = serverArguments(container.command);
   const [, name, tag, digest] = OFFICIAL.exec(image) ?? [];
-  const startsServer = command.length === 0 || /^(-.*|postgres|mysqld|mariadbd|mongod)$/.test(command[0]);
+  const startsServer = command.length === 0 || /^(-.*|(\/.*\/)?(postgres|mysqld|mariadbd|mongod|cassandra))$/.test(command[0]);
   if (!startsServer || command.some(isUnresolved)) {
     return undefined;
   }
@@ -59,7 +62,8 @@ export function dataFolderOf(container: TaskContainer): DataFolder | undefined {
     return { ...standard, path };
   }
 
-  if (command.some((argument) => MOVES_DATA.test(argument))) {
+  // For Cassandra, -f only means the foreground.
+  if (command.some((argument) => MOVES_DATA.test(argument) && !(name === "cassandra" && argument === "-f"))) {
     return undefined;
   }
   if (name !== "postgres") {
@@ -78,7 +82,9 @@ export function mayWriteElsewhere({ image = "", mounts }: TaskContainer): boolea
 
 /** A shell command with only plain words does the same as these arguments. The images' own entrypoint passes them on. */
 function serverArguments(command: readonly string[]): readonly string[] {
-  const words = command.length === 1 && /^[\w ./:=,@%+-]+$/.test(command[0]) ? command[0].trim().split(/ +/) : command;
+  const split = command.length === 1 ? command[0].trim().split(/ +/) : [];
+  const isPlain = split.length > 0 && split.every((word) => PLAIN_WORD.test(word));
+  const words = isPlain ? split.map((word) => word.replace(PLAIN_WORD, "$2")) : command;
   const start = words.findIndex((word) => !/^(exec|(\/usr\/local\/bin\/)?docker-entrypoint\.sh)$/.test(word));
   return words.slice(Math.max(start, 0));
 }

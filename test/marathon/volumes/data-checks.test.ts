@@ -62,6 +62,10 @@ test.each<[...Case, string]>([
   ["the last --datadir", "mariadb", [], { args: ["--defaults-file=/my.cnf", "--datadir=/a", "--datadir=/b"] }, "writes to /b,"],
   ["--dbpath without a volume", "mongo", [], { args: ["mongod", "--dbpath", "/db"] }, "writes to /db,"],
   ["a shell command", "postgres:17", [], { cmd: "exec docker-entrypoint.sh postgres -c fsync=on" }, "which no volume keeps"],
+  ["a port and quotes", "postgres:17", [], { cmd: "exec postgres -p $PORT0 -c 'fsync=on'\n" }, "which no volume keeps"],
+  ["the server's whole path", "mysql:8", [], { args: ["/usr/sbin/mysqld"] }, "which no volume keeps"],
+  ["Cassandra in the foreground", "cassandra:5", [], { args: ["cassandra", "-f"] }, "which no volume keeps"],
+  ["a configuration server", "mongo", [], { args: ["mongod", "--configsvr"] }, "which no volume keeps"],
   ["--dbpath in a shell command", "mongo", [], { cmd: "exec mongod --dbpath /db" }, "writes to /db,"],
   ["a copy in a registry", "registry.example.com/mysql:8", [], {}, "which no volume keeps"],
   ["a copy in a registry with a port", "localhost:5000/postgres:17", [], {}, "which no volume keeps"],
@@ -122,6 +126,7 @@ test.each<Case>([
   ["a different vendor's image in a registry", "registry.example.com/bitnami/mysql", [], {}],
   ["a volume of Docker", "mongo", [], parameter("mount", "source=db,target=/data/db")],
   ["a shell command that moves the data", "postgres:17", [], { cmd: "exec docker-entrypoint.sh postgres -D /db" }],
+  ["a shell command with unknown options", "postgres:17", [], { cmd: "exec postgres $OPTIONS" }],
   ["a client", "postgres:17", [], { cmd: "exec psql -f report.sql" }],
   ["a different vendor's image", "bitnami/mysql", [], {}],
 ])("accepts %s", (_, image, volumes, fields) => {
