@@ -7,7 +7,7 @@ import {
   tcpEntryPoint,
 } from "../../marathon/applications/routes/route-labels";
 import { PRIVATE_TRANSPORT, PUBLIC_TRANSPORT, waitsForLoadBalancer } from "../daemon/graceful-stop";
-import { FILTER_ENDPOINT, NEXT_TASK, NO_THROTTLE, SHORT_DIAL, UNAVAILABLE } from "../daemon/task-filter";
+import { FILTER_ENDPOINT, NEXT_TASK, NEXT_TASK_NAME, NO_THROTTLE, SHORT_DIAL, UNAVAILABLE } from "../daemon/task-filter";
 import { routerMetrics } from "../daemon/traefik-metrics";
 import { PublicModel } from "../network/public-model";
 import { TraefikModel } from "../traefik-model";
@@ -63,7 +63,7 @@ export function privateConfiguration(model: TraefikModel, certificate: Section):
   const name = model.marathon.groupsAsSubDomains === true ? `${parts} | reverse | join "."` : `${parts} | join "-"`;
   // Traefik 1 redirects temporarily too. Browsers would remember a permanent redirect.
   const redirections = { entryPoint: { to: "https", scheme: "https", permanent: false } };
-  const middlewares = ["next-task@file"];
+  const middlewares = [NEXT_TASK_NAME];
   const transport = waitsForLoadBalancer(model) ? PRIVATE_TRANSPORT : undefined;
   const settings = {
     ...common(model, `{{ ${name} }}.${domain}`),
@@ -107,7 +107,7 @@ export function publicConfiguration(
         address: `:${port}`,
         // The security group admits only the load balancer to this port.
         forwardedHeaders: { trustedIPs: balancerBlocks },
-        http: { middlewares: ["forgeable-headers@file", "next-task@file"] },
+        http: { middlewares: ["forgeable-headers@file", NEXT_TASK_NAME] },
         // If Traefik closed an unused connection before the load balancer does, a request on it could get 502.
         transport: { ...PUBLIC_TRANSPORT, respondingTimeouts: idleSeconds && { idleTimeout: `${idleSeconds + 30}s` } },
       },

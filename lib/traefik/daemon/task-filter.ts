@@ -32,6 +32,7 @@ export const NO_THROTTLE = { providersThrottleDuration: "0s" };
  * order of tasks, so a repetition can get the same task again.
  */
 export const NEXT_TASK = { retry: { attempts: 10 } };
+export const NEXT_TASK_NAME = "next-task@file";
 
 /** By default, a request waits 30 seconds for an agent that does not answer before it gets the next task. Two seconds allow for one lost packet. */
 export const SHORT_DIAL = { forwardingTimeouts: { dialTimeout: "2s" } };

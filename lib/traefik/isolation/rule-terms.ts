@@ -11,7 +11,8 @@ export type Term = readonly Condition[];
 
 const STRING = /`[^`]*`|"(?:[^"\\]|\\.)*"/g;
 const TOKEN = new RegExp(String.raw`&&|\|\||\w+\s*\((?:\s*(?:${STRING.source})\s*,?)+\s*\)|\S`, "g");
-const ANY_PATH = /^\/\{\w+:\.[*+]\}$/;
+const ANY_PATH = /^\/\{\w+:(\(\?:)?\.[*+]\??\)?\}$/;
+const ANY_SEGMENT = /^\/\{\w+\}$/;
 const MAX_TERMS = 10_000;
 
 /** Undefined if the rule is unreadable. */
@@ -58,7 +59,7 @@ function readOperand(tokens: string[]): Term[] | undefined {
 function termsOfMatcher(matcher: string, list: string): Term[] {
   const values = (list.match(STRING) ?? []).map((each) => each.slice(1, -1));
   const isForPath = ["path", "pathprefix"].includes(matcher);
-  if (isForPath && values.some((value) => ANY_PATH.test(value))) {
+  if (isForPath && values.some((value) => ANY_PATH.test(value) || (matcher === "pathprefix" && ANY_SEGMENT.test(value)))) {
     return [[["pathprefix", "/"]]];
   }
   // Escapes, patterns, and wildcards are compared only as text. The brace of a token starts no pattern.

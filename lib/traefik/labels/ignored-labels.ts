@@ -6,6 +6,7 @@ import { WarningDetails } from "../../core/warning-ids";
 import { Workload } from "../../marathon/applications/placement/workload";
 import { isOfMarathonLb, Restriction, restrictionOf, restrictionOfOption } from "../../marathon/applications/routes/restrictions";
 import { CHOOSE_TRAEFIK_1, isVersion2 } from "../daemon/traefik-binary";
+import { NEXT_TASK_NAME } from "../daemon/task-filter";
 import { TraefikModel } from "../traefik-model";
 import { Definition, Definitions, definitionsOf, listed } from "./label-definitions";
 
@@ -144,6 +145,10 @@ function routersOf(application: Workload): Definition[] {
 
 /** @param chains the chains that lead to this middleware */
 function effectsOf(all: Definitions, application: Workload, name: string, chains: readonly string[] = []): Effect[] {
+  if (name === NEXT_TASK_NAME) {
+    return [];
+  }
+
   const definitions = all.named("http.middlewares", name);
   const middleware = definitions.find((each) => each.application === application) ?? definitions.at(0);
   if (middleware === undefined || [...middleware.options.keys()].some((option) => option.startsWith("plugin."))) {

@@ -1,12 +1,12 @@
 import { WarningDetails } from "../../core/warning-ids";
 import { Workload } from "../../marathon/applications/placement/workload";
-import { UNAVAILABLE } from "../daemon/task-filter";
+import { NEXT_TASK_NAME, UNAVAILABLE } from "../daemon/task-filter";
 import { ownProviders, TraefikModel } from "../traefik-model";
 import { faultsOf } from "./label-checks";
 import { Definition, Definitions, definitionsOf, isPublic, listed, nameOf } from "./label-definitions";
 
 /** The library's own configuration file has these. */
-const IN_FILE = ["http.middlewares.next-task@file", `http.services.${UNAVAILABLE}@file`];
+const IN_FILE = [`http.middlewares.${NEXT_TASK_NAME}`, `http.services.${UNAVAILABLE}@file`];
 
 type Reference = readonly [kind: string, name: string];
 

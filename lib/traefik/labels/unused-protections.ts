@@ -1,4 +1,6 @@
+import { suggest } from "../../core/suggest";
 import { WarningDetails } from "../../core/warning-ids";
+import { isUnresolved } from "../../machine/unresolved";
 import { Workload } from "../../marathon/applications/placement/workload";
 import { restrictionOfOption } from "../../marathon/applications/routes/restrictions";
 import { TraefikModel } from "../traefik-model";
@@ -13,14 +15,21 @@ function withoutUser(model: TraefikModel, all: Definitions, application: Workloa
   const ofEntryPoints = model.flags.flatMap(([flag, value]) => middlewaresInFlag(flag, value));
   const isUsed = ({ kind, name }: Definition) => {
     const reaches = (names: readonly string[]) => all.reachedFrom(kind, names).some((each) => each.name === name);
-    return reaches(ofEntryPoints) || [application, ...all.applications].some((user) => reaches(middlewaresOf(user)));
+    // An application with a copy of the labels does not need these.
+    const needs = (other: Workload) =>
+      reaches(middlewaresOf(other)) && !definitionsOf(other).some((each) => each.kind === kind && each.name === name);
+    return reaches([...ofEntryPoints, ...middlewaresOf(application)]) || all.applications.some(needs);
   };
+  const routers = definitionsOf(application).map(({ options }) => options.get("middlewares"));
+  if ([...routers, ...middlewaresOf(application)].some(isUnresolved)) {
+    return [];
+  }
 
   return definitionsOf(application)
     .filter((definition) => isProtection(definition) && !isUsed(definition))
     .map((definition) => ({
       id: "unused-protection",
-      what: `${nameOf(definition)} protects nothing, because no route or router of this app names it`,
+      what: `${nameOf(definition)} protects nothing, because none of that application's routes or routers names it`,
       fix: `add "${definition.name}" to \`middlewares\` of each route or router that needs it, or remove its labels`,
     }));
 }
@@ -29,14 +38,18 @@ function withoutUser(model: TraefikModel, all: Definitions, application: Workloa
 function onStrayRouters(all: Definitions, application: Workload): WarningDetails[] {
   const routers = definitionsOf(application).filter(({ kind }) => kind === "http.routers");
   const protects = (router: Definition) =>
+    listed(router, "middlewares").some((name) => /@(?!marathon$)/.test(name)) ||
     all.reachedFrom("http.middlewares", listed(router, "middlewares"), application).some(isProtection);
   const open = routers.filter((router) => !protects(router)).map(({ name }) => name);
 
+  const isStray = ({ name, options }: Definition) =>
+    !options.has("rule") && (options.size === 1 ? open.length > 0 : suggest(name, open) !== undefined);
+
   return routers
-    .filter((router) => open.length > 0 && router.options.size === 1 && protects(router))
+    .filter((router) => protects(router) && isStray(router))
     .map((router) => ({
       id: "unused-protection",
-      what: `${nameOf(router)} has only middlewares, so they protect its default host, but not the router ${open.join(" or ")}`,
+      what: `${nameOf(router)} has no rule, so its middlewares protect the default host, but not the router ${open.join(" or ")}`,
       fix: "correct the router's name in that label, or give the router a rule",
     }));
 }

@@ -14,6 +14,9 @@ from programs.installed.traefik.usable_middlewares import is_usable, types_of
 # By protocol and name.
 Middlewares = Dict[Tuple[str, str], Options]
 
+# The library's own middleware, which only repeats requests.
+NEXT_TASK = "next-task@file"
+
 # A plugin can restrict access in any way.
 REPLACING_TYPES = {
     "login": {"basicauth", "digestauth", "forwardauth", "plugin"},
@@ -76,7 +79,7 @@ def lost_protections(routing, addresses, private, public):
 def replaces(router, protection, known):
     # type: (Router, str, Middlewares) -> bool
     """A middleware of a different provider is unknown, so it counts."""
-    used = middlewares_on(router, known).values()
+    used = [options for name, options in middlewares_on(router, known).items() if name != NEXT_TASK]
     has_middleware = any(options is None or types_of(options) & REPLACING_TYPES[protection] for options in used)
     return has_middleware or protection == "allow list" and checks_address(router)
 
@@ -85,7 +88,7 @@ def can_exist(name, options, providers):
     # type: (str, Optional[Options], List[str]) -> bool
     if options is not None:
         return is_usable(options)
-    return name == "next-task@file" or name.partition("@")[2] in providers
+    return name == NEXT_TASK or name.partition("@")[2] in providers
 
 
 def lists_peers(options):

@@ -13,7 +13,8 @@ Term = Tuple[Condition, ...]
 
 RULE_STRING = r'`[^`]*`|"(?:[^"\\]|\\.)*"'
 RULE_TOKEN = r"&&|\|\||\w+\s*\((?:\s*(?:%s)\s*,?)+\s*\)|\S" % RULE_STRING
-ANY_PATH = r"/\{\w+:\.[*+]\}\Z"
+ANY_PATH = r"/\{\w+:(\(\?:)?\.[*+]\??\)?\}\Z"
+ANY_SEGMENT = r"/\{\w+\}\Z"
 MAX_TERMS = 10000
 
 
@@ -58,7 +59,8 @@ def read_operand(tokens):
     name, arguments = token.split("(", 1)
     matcher = name.strip().lower()
     values = [each[1:-1] for each in re.findall(RULE_STRING, arguments)]
-    if matcher in ("path", "pathprefix") and any(re.match(ANY_PATH, value) for value in values):
+    everything = {"path": [ANY_PATH], "pathprefix": [ANY_PATH, ANY_SEGMENT]}.get(matcher, [])
+    if any(re.match(pattern, value) for pattern in everything for value in values):
         return [(("pathprefix", "/"),)]
     # Escapes, patterns, and wildcards are compared only as text.
     if any(re.search(r"[\\{]|^\*$", value) for value in values):

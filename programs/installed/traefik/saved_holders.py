@@ -22,8 +22,8 @@ def load_holders(path, claimants):
     # type: (str, List[Claimant]) -> Keys
     try:
         with open(path) as file:
-            saved = json.load(file)
-    except (EnvironmentError, ValueError) as error:
+            saved = {app_id: set(digests) for app_id, digests in json.load(file).items()}
+    except (AttributeError, EnvironmentError, TypeError, ValueError) as error:
         sys.stderr.write("No holders of routes are known, so the oldest definitions get them: %s\n" % error)
         return {}
     return {each.id: {key for key in each.keys if digest_of(key) in saved[each.id]} for each in claimants if each.id in saved}

@@ -25,7 +25,7 @@ def is_usable(options):
     if kind in ("ipallowlist", "ipwhitelist"):
         blocks = items_of(options, kind + ".sourcerange")
         return bool(blocks) and all(map(is_block, blocks))
-    return True
+    return kind != "forwardauth" or bool(options.get("forwardauth.address"))
 
 
 def is_block(text):

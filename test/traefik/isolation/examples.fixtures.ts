@@ -101,7 +101,9 @@ const PLAIN: Example[] = [
 
   competing("one host", rules(HOST, HOST)),
   competing("one host in two spellings", rules(HOST, "PathPrefix(`/`) && Host(`x~`, `H~.`)")),
-  competing("a pattern for all paths", rules(HOST, `${HOST} && PathPrefix(\`/{path:.*}\`)`)),
+  ...["{path:.*}", "{path:.+?}", "{path:(?:.*)}", "{first}"].map((pattern) =>
+    competing(`the pattern ${pattern} for all paths`, rules(HOST, `${HOST} && PathPrefix(\`/${pattern}\`)`)),
+  ),
   ["many negations", rules(`${HOST} && ${"!".repeat(60)}Path(\`/a\`)`)],
   competing("a default name", [{}, ...rules("Host(`a~.marathon`)")]),
   competing("a host above a path", [...rules(`${HOST} && Path(\`/api\`)`), router("b~", { rule: HOST, priority: "100" })]),
@@ -135,7 +137,10 @@ const PLAIN: Example[] = [
   ],
   ["a replica without the login", [{ ...REPLICA, ...LOGIN, ...router("web~", { middlewares: "m~" }) }, REPLICA], "web~"],
   ["a replica", [REPLICA, { ...REPLICA, ...service("web~", { "loadbalancer.server.port": "80" }) }]],
-  ["equal middlewares", [WITH_LOGIN, middleware("m~", { "BasicAuth.Users": "a:b" })]],
+  [
+    "equal middlewares",
+    [WITH_LOGIN, { ...middleware("m~", { "BasicAuth.Users": "a:b" }), ...router("b~", { middlewares: "m~" }) }],
+  ],
   ["an ID that starts like an entry point, with only that one", [{}, { id: "/http-a~" }]],
 
   ["the login of marathon-lb", [{ HAPROXY_0_AUTH: "staff:a:b" }], "ignores the label HAPROXY_0_AUTH", "label HAPROXY_0_AUTH"],
@@ -147,11 +152,17 @@ const PLAIN: Example[] = [
     [{ "traefik.frontend.auth.basic": "a:b", ...router("a~", { middlewares: "m~" }), ...middleware("m~", { compress: "true" }) }],
     "label traefik.frontend.auth.basic",
   ],
+  [
+    "the login of Traefik 1 beside the library's middleware",
+    [{ "traefik.frontend.auth.basic": "a:b", ...router("a~", { middlewares: "next-task@file" }) }],
+    "label traefik.frontend.auth.basic",
+  ],
   ["an allow list in place of a login", [{ HAPROXY_0_AUTH: "staff:a:b", ...LIST }], "label HAPROXY_0_AUTH"],
   ["a login in HAProxy's own words", [{ HAPROXY_0_BACKEND_HEAD: "backend a\n  http-request auth" }], "HAPROXY_0_BACKEND_HEAD"],
   ["a template of HAProxy without a rule", [{ HAPROXY_0_BACKEND_HEAD: "backend a\n  # http-request deny" }]],
   ...["m~@docker", "m~@file"].map((name) => withoutLogin(name, { ...LOGIN, ...router("admin~", { middlewares: name }) })),
   withoutLogin("a user without a name", middleware("m~", { "basicauth.users": "a:b, hash" })),
+  withoutLogin("a server for logins without an address", middleware("m~", { "forwardauth.trustForwardHeader": "true" })),
   withoutLogin("a digest without a realm", middleware("m~", { "digestauth.users": "a:b" })),
   withoutLogin("a login with a second type", { ...LOGIN, ...middleware("m~", { compress: "true" }) }),
   ...["10.0.0.0/33", "office", ""].map((range) =>

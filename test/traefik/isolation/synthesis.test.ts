@@ -77,7 +77,30 @@ describe("synthesis", () => {
           },
         },
       ],
-      "the router amdin of the application /typo has only middlewares, so they protect its default host, but not the router admin",
+      "the router amdin of the application /typo has no rule, so its middlewares protect the default host, but not the router admin",
+    ],
+    [
+      "a login of a different provider on a misspelled router with more options",
+      [
+        {
+          id: "/slip",
+          labels: {
+            [`${R}.office.rule`]: "Host(`office.example.com`)",
+            [`${R}.ofice.middlewares`]: "sso@file",
+            [`${R}.ofice.entrypoints`]: "http",
+          },
+        },
+      ],
+      "the router ofice of the application /slip has no rule",
+    ],
+    [
+      "a copied login that only the original uses",
+      [["copied"], []].map((middlewares, index) => ({
+        id: `/copy${index}`,
+        routes: [{ middlewares }],
+        labels: { "traefik.http.middlewares.copied.basicauth.users": "a:b" },
+      })),
+      "the middleware copied of the application /copy1 protects nothing",
     ],
     [
       "an invalid login for a part of a host",
@@ -99,7 +122,7 @@ describe("synthesis", () => {
     const login = (users: string) => ({ "traefik.http.middlewares.login.basicauth.users": users });
     const applications: Application[] = [
       { id: "/i", labels: { [`${R}.i.rule`]: one, [`${R}.i.middlewares`]: "login", ...login(one) } },
-      { id: "/j", labels: { [`${R}.j.rule`]: `Host(\`${one}\`)`, ...login(two) } },
+      { id: "/j", labels: { [`${R}.j.rule`]: `Host(\`${one}\`)`, [`${R}.j.middlewares`]: two, ...login(two) } },
       { id: "/k", labels: { [`${R}.k.rule`]: "Path(`/`)", [`${R}.k.priority`]: one } },
     ];
 
