@@ -7,6 +7,7 @@ import { WORK } from "../../../scripts/embedded-aws/folders";
 import { newKeyPair } from "../../support/keys/ssh-keys";
 import { Ran } from "../../support/machine/process";
 import { checkSoundness } from "../../support/machine/soundness";
+import { acceptZooKeeperAt } from "../../support/machine/zookeeper-release";
 import { appliedVpc } from "../../support/plan/planned-vpc";
 import { Terraform } from "../../support/terraform/terraform";
 import { printFigure } from "../machines/figures";
@@ -41,13 +42,14 @@ export class Deployment {
     const { folder, options } = this;
     const begun = Date.now();
     this.server = await PackageServer.start(folder, options);
+    acceptZooKeeperAt(this.server.uri);
     this.aws = await EmbeddedAws.start();
     const surroundings: Surroundings = { operatingSystem: options.operatingSystem, repository: mirror(this.server) };
     const terraform = new Terraform(folder, this.aws);
     terraform.write(oneMachineStack(settings, surroundings));
     await terraform.apply();
 
-    const vpc = appliedVpc(await terraform.resources(), this.aws.machines());
+    const vpc = appliedVpc(await terraform.resources(), this.aws.machines(), { hasS3: false });
     const key = newKeyPair(folder);
     this.started = await VirtualMachine.start(folder, { ...options, vpc, key, serverPort: this.server.port });
     expect(await this.machine.booted(SECONDS_TO_BOOT)).toEqual([]);

@@ -8,12 +8,13 @@ import { basename, join } from "path";
 import { promisify } from "util";
 import { runScript } from "../../support/machine/process";
 import { signingKey } from "../../support/machine/vendor";
+import { copyZooKeeper } from "../../support/machine/zookeeper-release";
 import { Options } from "./options";
 
 /** The name under which the machine reaches the server. */
 export const PACKAGE_HOST = "packages.example.com";
 
-/** The only server that the machine can reach. It has Mesos in /vendor, and relays /archive to the mirror of a cloud image. */
+/** The only server that the machine can reach. It has Mesos and ZooKeeper in /vendor, and relays /archive to the mirror of a cloud image. */
 export class PackageServer {
   public static async start(folder: string, { mesosDeb, cloudImage }: Options): Promise<PackageServer> {
     const [debs, vendor, key] = [join(folder, "debs"), join(folder, "vendor"), await signingKey()];
@@ -21,6 +22,7 @@ export class PackageServer {
     symlinkSync(mesosDeb, join(debs, basename(mesosDeb)));
     const env = { DEBS: debs, KEY: key, MORE: "", START_ON_INSTALL: "no" };
     await runScript("apt-repository.sh", [vendor], { env, timeoutSeconds: 300 });
+    copyZooKeeper(vendor);
 
     const content = async (url: string): Promise<Buffer> => {
       const [, area, ...path] = new URL(url, `http://${PACKAGE_HOST}`).pathname.split("/");

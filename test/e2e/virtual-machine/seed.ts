@@ -16,7 +16,7 @@ export interface SeedProps extends Options {
 /** The serial number of a volume's disk, as on EC2. */
 export const serialOf = (volumeId: string): string => volumeId.replace("-", "");
 
-/** Writes the disk from which cloud-init reads the machine's unchanged user data. Returns its file. */
+/** Writes the disk from which cloud-init reads the machine's cloud-config. Returns its file. */
 export function writeSeed(folder: string, props: SeedProps): string {
   const [{ hostname, userData }] = props.vpc.machines;
   const [files, disk] = [join(folder, "seed"), join(folder, "seed.iso")];

@@ -8,6 +8,7 @@ import { Address4 } from "ip-address";
 import { KeyPair } from "../../support/keys/ssh-keys";
 import { Vpc } from "../../support/machine";
 import { Ran, run, spawnTied } from "../../support/machine/process";
+import { MIB_PER_GIB } from "../../support/plan/planned-vpc";
 import { output } from "../../support/tools";
 import { debianImage, Image } from "./debian-image";
 import { Options } from "./options";
@@ -29,8 +30,8 @@ export class VirtualMachine {
     const [{ privateIp, subnet, volumes }] = vpc.machines;
     const { file: image, kernel = [] }: Image = cloudImage ?? debianImage(mesosDeb);
     const { format } = JSON.parse(output("qemu-img", ["info", "--output=json", image])) as { format: string };
-    const disk = (name: string, ...create: string[]) => {
-      output("qemu-img", ["create", "-q", "-f", "qcow2", ...create, join(folder, name), "20G"]);
+    const disk = (name: string, gibibytes: number, ...create: string[]) => {
+      output("qemu-img", ["create", "-q", "-f", "qcow2", ...create, join(folder, name), `${gibibytes}G`]);
       return ["-drive", `if=none,id=${name},file=${name},cache=unsafe`, "-device", `virtio-blk,drive=${name},serial=${name}`];
     };
     // AWS reserves the first four addresses of a subnet, so the machine never has one of these.
@@ -47,8 +48,8 @@ export class VirtualMachine {
       ...["env", `--chdir=${folder}`, "qemu-system-x86_64", "-accel", "tcg", "-m", "4G"],
       ...["-nodefaults", "-display", "none", "-serial", "stdio", "-device", "virtio-rng", "-nic", network.join(",")],
       ...kernel,
-      ...disk("root", "-b", image, "-F", format),
-      ...volumes.flatMap(({ id }) => disk(serialOf(id))),
+      ...disk("root", 20, "-b", image, "-F", format),
+      ...volumes.flatMap(({ id, sizeMiB }) => disk(serialOf(id), sizeMiB / MIB_PER_GIB)),
       ...["-drive", `if=none,id=seed,file=${seed},format=raw,readonly=on`, "-device", "virtio-blk,drive=seed"],
     ]);
     const console = createWriteStream(join(folder, "console"));

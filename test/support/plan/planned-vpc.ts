@@ -11,7 +11,7 @@ import { launchedMachines } from "./launched-machines";
 import { AppliedResource, Plan, PlannedResource } from "./plan";
 
 /** Disks hold little data in tests, so each GiB in the plan becomes this many MiB. */
-const MIB_PER_GIB = 16;
+export const MIB_PER_GIB = 16;
 
 /**
  * Describes a stack for a bench: its user data, addresses, volumes, DNS records, and security group rules. Routes are ignored.
