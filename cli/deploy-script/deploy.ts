@@ -8,6 +8,7 @@ import { Options, parseOptions } from "./options";
 import { notApproved, notStarted, synthesisErrors } from "./result";
 import { Steps } from "./steps";
 import { SynthesisLog } from "./synthesis-log";
+import { withoutUnchangedInit } from "./unchanged-init";
 
 /** Returns the exit status of the step that failed. If no step failed, but a stack was not deployed, it returns 1. */
 export async function deploy(cdk: Cdk, args: readonly string[]): Promise<number> {
@@ -21,7 +22,9 @@ export async function deploy(cdk: Cdk, args: readonly string[]): Promise<number>
 /** Each start of cdktn takes seconds, so one command synthesizes and deploys. */
 async function withCdktn(steps: Steps, options: Options): Promise<Outcome> {
   const output = new CdktnOutput(steps, options);
-  const status = await steps.run("cdktn", ["deploy", ...options.args], output);
+  const status = await withoutUnchangedInit(options.output, (env) =>
+    steps.run("cdktn", ["deploy", ...options.args], output, env),
+  );
   const [synthesis, deployment] = [output.synthesis, output.deployment()];
   if (deployment !== undefined) {
     return deployment.finish(status);

@@ -163,6 +163,28 @@ test("with real cdktn and Terraform, a failed release ends with its cause, and w
   expect(status).toBe(1);
 });
 
+test("with real cdktn and Terraform, initializes only after a failure or a change of its inputs", async () => {
+  rmSync(join(folder, "cdktf.out"), { recursive: true });
+  const deployWith = async (command: string, state: string, args = "") => {
+    const app = new App({ outdir: join(folder, "cdktf.out") });
+    const stack = new TerraformStack(app, "shop");
+    new LocalBackend(stack, { path: join(folder, state) });
+    const provisioners = [{ type: "local-exec" as const, command }];
+    const step = new TerraformResource(stack, "Step", { terraformResourceType: "terraform_data", provisioners });
+    step.addOverride("triggers_replace", command);
+    app.synth();
+
+    const { status, text } = await withRealCdktn(`--auto-approve --skip-synth --skip-provider-lock ${args}`);
+    return { status, hasInitialized: text.includes("Initializing") };
+  };
+
+  expect(await deployWith("echo 1", "first.tfstate")).toEqual({ status: 0, hasInitialized: true });
+  expect(await deployWith("exit 1", "first.tfstate")).toEqual({ status: 1, hasInitialized: false });
+  expect(await deployWith("echo 2", "first.tfstate")).toEqual({ status: 0, hasInitialized: true });
+  expect(await deployWith("echo 2", "first.tfstate", "--migrate-state")).toEqual({ status: 0, hasInitialized: true });
+  expect(await deployWith("echo 2", "second.tfstate")).toMatchObject({ hasInitialized: true });
+}, 240_000);
+
 test("with real cdktn and Terraform, runs the steps of a killed deployment again, and only in their stack", async () => {
   rmSync(join(folder, "cdktf.out"), { recursive: true });
   const app = new App({ outdir: join(folder, "cdktf.out") });
