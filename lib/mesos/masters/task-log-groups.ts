@@ -48,6 +48,7 @@ export class TaskLogGroups {
 
   /** By stack and name. Two frameworks can have an application with the same ID. */
   private readonly groups = new Map<string, TaskLogGroup>();
+  private readonly lastGroups = new Map<TerraformStack, KeptLogGroup>();
 
   public constructor(
     private readonly masters: Construct & IMesosMasters,
@@ -80,12 +81,16 @@ export class TaskLogGroups {
     followNetwork(scope, network);
     followDefaultsOf(scope, this.masters);
 
+    const stack = TerraformStack.of(workload);
     const resource = new KeptLogGroup(scope, {
       name,
+      prefix: `${this.prefix}/`,
+      sibling: this.lastGroups.get(stack),
       retentionInDays: daysOf(this.options.retention ?? Duration.days(30)),
       kmsKeyId: this.options.kmsKeyArn,
       tags: restrictedTags(workload, "the log group", MachineDefaults.of(scope).tags),
     });
+    this.lastGroups.set(stack, resource);
     return { name, region: (network && literalRegionOfNetwork(network)) ?? regionOf(scope), resource };
   }
 

@@ -9,6 +9,10 @@ import { REQUIRED_VERSION } from "../../terraform/removed-blocks";
 interface KeptLogGroupProps {
   /** A literal. The path of the scope must contain it, because Terraform imports nothing to an address that is in its state. */
   readonly name: string;
+  /** The start of this name, and of the names of all groups that share its lookup. */
+  readonly prefix: string;
+  /** An earlier group of the stack with this prefix. Sharing its lookup saves a request in each plan. */
+  readonly sibling?: KeptLogGroup;
   readonly retentionInDays: number;
   readonly kmsKeyId?: string;
   readonly tags?: Record<string, string>;
@@ -19,17 +23,19 @@ export class KeptLogGroup extends CloudwatchLogGroup {
   /** Creating a group that exists is an error, and so is importing one that does not. */
   private readonly existing: DataAwsCloudwatchLogGroups;
 
-  public constructor(scope: Construct, props: KeptLogGroupProps) {
+  public constructor(scope: Construct, { prefix, sibling, ...props }: KeptLogGroupProps) {
     super(scope, "kept-group", { ...props, skipDestroy: true });
     keepName(this);
-    this.existing = new DataAwsCloudwatchLogGroups(scope, "existing", { logGroupNamePrefix: props.name });
-    followProviderOf(this.existing, this);
+    this.existing = sibling?.existing ?? new DataAwsCloudwatchLogGroups(scope, "existing", { logGroupNamePrefix: prefix });
+    if (sibling === undefined) {
+      followProviderOf(this.existing, this);
+    }
   }
 
   public override toTerraform(): object {
     const names = `data.${this.existing.terraformResourceType}.${this.existing.friendlyUniqueId}.log_group_names`;
     const block = {
-      for_each: `\${toset([for name in ${names} : name if name == "${this.nameInput}"])}`,
+      for_each: `\${setintersection(${names}, ["${this.nameInput}"])}`,
       to: terraformAddress(this),
       id: this.nameInput,
     };

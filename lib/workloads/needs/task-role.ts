@@ -3,7 +3,7 @@ import { CREDENTIALS_VARIABLE } from "../../contracts/stack/task-identity";
 import { IamRole, IamRolePolicy, IamRolePolicyAttachment } from "../../core/aws";
 import { checkLater, Findings } from "../../core/check-later";
 import { ConfigurationError } from "../../core/errors";
-import { Lazy } from "../../core/terraform";
+import { Lazy, TerraformStack } from "../../core/terraform";
 import { TOKEN } from "../../core/tokens";
 import { roleNamePrefix } from "../../nodes/aws/instance-profile";
 import { regionOf } from "../../nodes/aws/location";
@@ -72,7 +72,7 @@ export class TaskRole {
     needs.keepRoleForRunningTasks({ hasPermissions: false });
     needs.definition.setVariable(CREDENTIALS_VARIABLE, `/${role.arn}`);
     // SDKs disagree about the name, so both variables need the same value. The library cannot copy a value from secretEnv.
-    const [, region = regionOf(this.scope)] = needs.definition.variables.find(([name]) => REGION_VARIABLES.includes(name)) ?? [];
+    const [, region = this.region] = needs.definition.variables.find(([name]) => REGION_VARIABLES.includes(name)) ?? [];
     if (typeof region === "string") {
       REGION_VARIABLES.filter((name) => !needs.env.includes(name)).forEach((name) => needs.definition.setVariable(name, region));
     }
@@ -110,6 +110,13 @@ export class TaskRole {
   /** @internal */
   public get _scope(): Construct {
     return this.needs.scope;
+  }
+
+  /** The roles in the masters' stack share their lookup. */
+  private get region(): string {
+    const { _nodes: nodes } = this.needs.masters;
+    const isShared = nodes?._machines.isInAws === true && TerraformStack.of(nodes) === TerraformStack.of(this.scope);
+    return regionOf(isShared ? nodes : this.scope);
   }
 
   private get policy(): string {

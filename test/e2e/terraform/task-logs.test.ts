@@ -18,8 +18,15 @@ describeWithAws("a log group of tasks", (aws) => {
     const terraform = new Terraform(folder, aws());
     function declare(names: Record<string, string>): void {
       const stack = newStack();
+      let sibling: KeptLogGroup | undefined;
       for (const [id, name] of Object.entries(names)) {
-        new KeptLogGroup(new Construct(stack, id), { name, retentionInDays: 7, tags: { team: "a" } });
+        sibling = new KeptLogGroup(new Construct(stack, id), {
+          name,
+          prefix: "/",
+          sibling,
+          retentionInDays: 7,
+          tags: { team: "a" },
+        });
       }
       terraform.write(stack);
     }

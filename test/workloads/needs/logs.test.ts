@@ -1,3 +1,4 @@
+import { Testing } from "cdktf";
 import { TerraformVariable } from "cdktf";
 import { Synthesized } from "../../support/cluster";
 import { importedCluster, messagesOf, OLD_SYSTEM, WorkloadProps } from "./workloads";
@@ -82,6 +83,17 @@ describe("a workload", () => {
       "taskLogs cannot name a log group for this application, because its id is known only after apply; use a literal id [ack: task-logs-not-sent]",
     ]);
   });
+});
+
+test("looks up the existing groups once for all applications", () => {
+  const { stack, addPool, addWorkload } = clusterWithLogs();
+  addPool("Agents");
+  addWorkload("Shop");
+  addWorkload("Blog", { id: "/blog" });
+
+  const { data, import: imports } = JSON.parse(Testing.synth(stack));
+  expect(Object.values(data.aws_cloudwatch_log_groups)).toEqual([{ log_group_name_prefix: "/mesos/prod/" }]);
+  expect(imports).toHaveLength(2);
 });
 
 test("refuses a pool with an old Docker, and warns about a pool that it cannot grant permissions", () => {
