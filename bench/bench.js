@@ -7,13 +7,13 @@
 const BENCHMARKS = ["import", "synth", "stack", "pool", "user-data", "status"];
 
 /** These take minutes. `boot` and `update` need root. */
-const BY_NAME = ["applications", "boot", "plans", "update"];
+const BY_NAME = ["applications", "boot", "daily", "events", "plans", "update"];
 
 /** `--once` includes these only if `MESOS_DEBS` names real packages. */
 const WITH_REAL_MESOS = ["handover"];
 
-/** `--once` omits these, because a booted suite already runs one round. */
-const IN_SUITES = ["team-release"];
+/** `--once` omits these, because booted suites already run their releases. */
+const IN_SUITES = ["release", "team-release"];
 
 const once = process.argv.includes("--once");
 const names = process.argv.slice(2).filter((argument) => argument !== "--once");

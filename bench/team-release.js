@@ -3,7 +3,7 @@ require("tsx/cjs");
 Object.assign(globalThis, { expect: require("expect").expect });
 const { Platform } = require("../test/e2e/machines/teams/platform");
 const { releasesByTurns } = require("../test/e2e/machines/teams/release-times");
-const { missingForMachines } = require("../test/support/machine");
+const { missingForRealServices } = require("./real-services");
 const { comparison } = require("./rows");
 
 const ROUNDS = 3;
@@ -30,13 +30,8 @@ async function releaseBenchmark(once) {
   }
 }
 
-function missing() {
-  const unset = ["MESOS_DEBS", "DCOS_INSTALLER", "DOCKER_DEBS"].filter((name) => !process.env[name]);
-  return [...missingForMachines(), ...unset.map((name) => `${name} is not set`)];
-}
-
 module.exports = {
   title: "a team's release of two instances against one null_resource that sends the same definition over SSH, and waits",
-  missing,
+  missing: missingForRealServices,
   run: releaseBenchmark,
 };

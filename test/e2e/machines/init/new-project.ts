@@ -27,10 +27,11 @@ export class NewProject {
     CI: "true",
   };
 
-  public async create(): Promise<void> {
+  /** @param command the program of a different release */
+  public async create(command?: string): Promise<void> {
     if (!existsSync(this.folder)) {
       mkdirSync(this.folder, { recursive: true });
-      outputOf(await this.attempt("node", built("build/cli/main.js"), "init"));
+      outputOf(await this.attempt("node", command ?? built("build/cli/main.js"), "init"));
     }
   }
 
