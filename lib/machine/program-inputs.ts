@@ -80,6 +80,8 @@ export interface TaskFilterSettings {
   readonly starting?: Readonly<Record<string, string>>;
   /** For Traefik 2. */
   readonly isolation?: TraefikIsolation;
+  /** For Traefik 2, the file that keeps the holders of routes. */
+  readonly holders?: string;
   /** For Traefik 1.7 without a template: its options that decide the routes, and the headers that tasks must not get from clients. */
   readonly routes?: {
     readonly domain: string;

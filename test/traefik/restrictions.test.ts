@@ -107,7 +107,6 @@ test.each<[string, Version, Case, string]>([
   ["client certificates", "1.7", { labels: { [`${R}.a.tls.options`]: "mutual@file" } }, "choice of entry points"],
   ["a misspelled label", "1.7", { labels: { "traefik.frontend.whitelist.sourcerange": "10.0.0.1" } }, "that allow list"],
   ["a label of a later version", "1.6", { labels: LOGIN_IN_1 }, "that login"],
-  ["a login that no route uses", "2.11", { labels: { ...LOGIN_IN_1, ...LOGIN_IN_2 } }, "that login"],
   [
     "a login that only one route uses",
     "2.11",
@@ -123,6 +122,13 @@ test.each<[string, Version, Case, string]>([
   ["a login in the labels of a port", "1.7", { portDefinitions: [{ labels: LOGIN_IN_1 }] }, "would not restrict access"],
 ])("refuses %s with Traefik %s", (_, version, application, message) => {
   expect(errorsOf(version, application)).toEqual([expect.stringContaining(message)]);
+});
+
+test("refuses both logins if no route of Traefik 2.11 uses its own", () => {
+  expect(errorsOf("2.11", { labels: { ...LOGIN_IN_1, ...LOGIN_IN_2 } })).toEqual([
+    expect.stringContaining("that login"),
+    expect.stringContaining("protects nothing"),
+  ]);
 });
 
 describe.each<Version>(["1.7", "2.11"])("Traefik %s accepts", (version) => {
