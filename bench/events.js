@@ -1,6 +1,7 @@
 // The cluster is written in TypeScript, for jest.
 require("tsx/cjs");
-Object.assign(globalThis, { expect: require("expect").expect, afterAll: (cleanUp) => process.on("exit", cleanUp) });
+const { expect } = require("expect");
+Object.assign(globalThis, { expect, afterAll: (cleanUp) => process.on("exit", cleanUp) });
 const { setTimeout } = require("node:timers/promises");
 const { SynthesizedCluster } = require("../lib");
 const { FILTER_ENDPOINT } = require("../lib/traefik/daemon/task-filter");

@@ -1,6 +1,7 @@
 // The cluster is written in TypeScript, and waits with jest's assertions.
 require("tsx/cjs");
-Object.assign(globalThis, { expect: require("expect").expect });
+const { expect } = require("expect");
+Object.assign(globalThis, { expect });
 const { execFileSync } = require("node:child_process");
 const { mkdirSync, writeFileSync } = require("node:fs");
 const { basename, join } = require("node:path");

@@ -190,7 +190,7 @@ test("the CA certificate and the template have separate files", () => {
     ["/etc/traefik/marathon-ca.pem", "PEM\n"],
     ["/etc/traefik/marathon.tmpl", "T"],
   ]);
-  expect(directories).toBeUndefined();
+  expect(directories).toEqual([]);
 });
 
 test("the filter for tasks gets the options of the connection to Marathon", () => {

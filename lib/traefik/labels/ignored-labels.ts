@@ -5,8 +5,8 @@ import { ErrorDetails } from "../../core/errors";
 import { WarningDetails } from "../../core/warning-ids";
 import { Workload } from "../../marathon/applications/placement/workload";
 import { isOfMarathonLb, Restriction, restrictionOf, restrictionOfOption } from "../../marathon/applications/routes/restrictions";
-import { CHOOSE_TRAEFIK_1, isVersion2 } from "../daemon/traefik-binary";
 import { NEXT_TASK_NAME } from "../daemon/task-filter";
+import { CHOOSE_TRAEFIK_1, isVersion2 } from "../daemon/traefik-binary";
 import { TraefikModel } from "../traefik-model";
 import { Definition, Definitions, definitionsOf, listed } from "./label-definitions";
 
