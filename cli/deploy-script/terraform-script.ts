@@ -6,8 +6,8 @@ import { shellQuote } from "../../lib/machine/files/formats";
  * Gives the CDK a script in place of Terraform, which runs some shell code before each call.
  *
  * @param output the folder of the synthesized stacks, which must exist
- * @param code it can write to the script's folder
- * @param use gets the variables for the CDK
+ * @param code returns that shell code, which can write to the script's folder
+ * @param use runs the CDK with the given variables
  */
 export async function withTerraformScript<Result>(
   output: string,

@@ -19,7 +19,7 @@ export interface RecordInZone {
 /**
  * Writes ACM's record, which nothing ever deletes. Other certificates of the account can need it to renew, in any region.
  *
- * @param certificate its address. If its renewal waits for the record, somebody has deleted it, so the step runs again
+ * @param certificate the certificate's address. If its renewal waits, somebody has deleted the record, so the step runs again
  */
 export function writeValidationRecord(
   scope: Construct,

@@ -15,7 +15,7 @@ function withoutUser(model: TraefikModel, all: Definitions, application: Workloa
   const ofEntryPoints = model.flags.flatMap(([flag, value]) => middlewaresInFlag(flag, value));
   const isUsed = ({ kind, name }: Definition) => {
     const reaches = (names: readonly string[]) => all.reachedFrom(kind, names).some((each) => each.name === name);
-    // An application with a copy of the labels does not need these.
+    // An application with a copy of the labels does not need this definition.
     const needs = (other: Workload) =>
       reaches(middlewaresOf(other)) && !definitionsOf(other).some((each) => each.kind === kind && each.name === name);
     return reaches([...ofEntryPoints, ...middlewaresOf(application)]) || all.applications.some(needs);
