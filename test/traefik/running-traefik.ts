@@ -173,7 +173,7 @@ export class LoopbackCluster {
     return child;
   }
 
-  private path(name: string): string {
+  public path(name: string): string {
     return `${this.folder}${name}`;
   }
 

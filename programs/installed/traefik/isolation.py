@@ -21,8 +21,7 @@ class Isolation(object):
         # type: (Json, str) -> None
         self.settings = settings
         self.holders_file = holders_file
-        # The claims that the last answer has granted. None before the first answer.
-        self.held = None  # type: Optional[Keys]
+        self.has_answered = False
         self.lock = threading.Lock()
         self.holders = Holders()
         self.known = {}  # type: Dict[str, Claimant]
@@ -62,15 +61,15 @@ class Isolation(object):
         # type: (List[Claimant], Dict[str, str]) -> List[Claimant]
         """An application keeps its claims while it is unhealthy, but not after it was scaled to zero."""
         suspended = [each for each in claimants if not each.app["tasks"] and each.app.get("instances") == 0]
-        last = load_holders(self.holders_file, claimants) if self.held is None else self.held
+        last = self.holders.keys if self.has_answered else load_holders(self.holders_file, claimants)
         active = sorted(set(claimants) - set(suspended), key=lambda each: self.seniority(each, last))
         self.holders = Holders()
         for each in active:
             self.holders.add(each, last.get(each.id, set()))
         granted = list(filter(None, [self.grant(each, reasons) for each in active]))
-        if self.holders.keys != self.held:
+        if self.holders.keys != last or not self.has_answered:
             save_holders(self.holders_file, self.holders.keys)
-        self.held = self.holders.keys
+        self.has_answered = True
         # Its routers answer with 503, but could still change the TLS options of a host.
         return [each for each in suspended if not any(self.holders.name_conflicts(each))] + granted
 

@@ -1,5 +1,7 @@
 """The mistakes in a login or an allow list for which Traefik 2 drops it, together with its routers."""
 
+import io
+import os
 import socket
 from typing import Set
 
@@ -21,11 +23,27 @@ def is_usable(options):
         return False
     kind = types.pop()
     if kind in LOGINS:
-        return all(user.count(":") == LOGINS[kind] for user in items_of(options, kind + ".users"))
+        path = options.get(kind + ".usersfile")
+        has_users = all(user.count(":") == LOGINS[kind] for user in items_of(options, kind + ".users"))
+        return has_users and (not path or is_file_of_users(path, LOGINS[kind]))
     if kind in ("ipallowlist", "ipwhitelist"):
         blocks = items_of(options, kind + ".sourcerange")
         return bool(blocks) and all(map(is_block, blocks))
     return kind != "forwardauth" or bool(options.get("forwardauth.address"))
+
+
+def is_file_of_users(path, colons):
+    # type: (str, int) -> bool
+    """The filter runs as Traefik's user, so both can read the same files."""
+    try:
+        # A pipe or a device may never end.
+        if not os.path.isfile(path):
+            return False
+        with io.open(path, "rb") as file:
+            lines = (line.strip() for line in file)
+            return all(line.count(b":") == colons for line in lines if line and not line.startswith(b"#"))
+    except (EnvironmentError, TypeError, ValueError):
+        return False
 
 
 def is_block(text):

@@ -1,3 +1,4 @@
+import { writeFileSync } from "fs";
 import { eventually } from "../../support/eventually";
 import { PYTHONS } from "../../support/programs/pythons";
 import { get, LoopbackCluster, RunningApplication } from "../running-traefik";
@@ -121,6 +122,14 @@ describe.each(PYTHONS)("with %s, the task filter", (python) => {
       }
     });
 
+    test.each(["", "[]", '{"/newer": 1}'])("prefers the older definition if the file of holders contains %j", async (text) => {
+      await shown(at("newer", "a"));
+      writeFileSync(cluster.path("/holders.json"), text);
+      await cluster.startFilter(python);
+
+      expect(await shown(at("older", "a"), at("newer", "a"))).toEqual(["/older"]);
+    });
+
     test("prefers a default route to a router in labels if both are new", async () => {
       expect(await shown(at("old", "web.marathon"), { id: "/web" })).toEqual(["/web"]);
     });
@@ -135,6 +144,22 @@ describe.each(PYTHONS)("with %s, the task filter", (python) => {
 
       expect(await shown(shop, login)).toEqual(["/shop", "/login"]);
       expect(await shown(shop, { ...login, ports: undefined })).toEqual(["/login"]);
+    });
+
+    test("skips an application while the file with the users of a part of its host is missing or invalid", async () => {
+      const file = cluster.path("/staff");
+      const admin = {
+        "traefik.http.routers.admin.rule": "Host(`a`) && Path(`/a`)",
+        "traefik.http.routers.admin.middlewares": "staff",
+        "traefik.http.middlewares.staff.basicauth.usersfile": file,
+      };
+      const shop = { id: "/shop", labels: { ...at("shop", "a").labels, ...admin } };
+
+      expect(await shown(shop)).toEqual([]);
+      writeFileSync(file, "a:b\nc\n");
+      expect(await shown(shop)).toEqual([]);
+      writeFileSync(file, "# The staff\r\n\r\na:b\r\n");
+      expect(await shown(shop)).toEqual(["/shop"]);
     });
 
     test("skips an application whose index of an address is one too high", async () => {
