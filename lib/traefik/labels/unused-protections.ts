@@ -3,6 +3,7 @@ import { WarningDetails } from "../../core/warning-ids";
 import { isUnresolved } from "../../machine/unresolved";
 import { Workload } from "../../marathon/applications/placement/workload";
 import { restrictionOfOption } from "../../marathon/applications/routes/restrictions";
+import { NEXT_TASK_NAME } from "../daemon/task-filter";
 import { TraefikModel } from "../traefik-model";
 import { Definition, Definitions, definitionsOf, listed, middlewaresInFlag, nameOf } from "./label-definitions";
 
@@ -38,7 +39,7 @@ function withoutUser(model: TraefikModel, all: Definitions, application: Workloa
 function onStrayRouters(all: Definitions, application: Workload): WarningDetails[] {
   const routers = definitionsOf(application).filter(({ kind }) => kind === "http.routers");
   const protects = (router: Definition) =>
-    listed(router, "middlewares").some((name) => /@(?!marathon$)/.test(name)) ||
+    listed(router, "middlewares").some((name) => name !== NEXT_TASK_NAME && /@(?!marathon$)/.test(name)) ||
     all.reachedFrom("http.middlewares", listed(router, "middlewares"), application).some(isProtection);
   const open = routers.filter((router) => !protects(router)).map(({ name }) => name);
 

@@ -94,6 +94,20 @@ describe("synthesis", () => {
       "the router ofice of the application /slip has no rule",
     ],
     [
+      "a login on a misspelled router, if the intended one only repeats requests",
+      [
+        {
+          id: "/retry",
+          labels: {
+            [`${R}.office.rule`]: "Host(`office.example.com`)",
+            [`${R}.office.middlewares`]: "next-task@file",
+            [`${R}.ofice.middlewares`]: "sso@file",
+          },
+        },
+      ],
+      "the router ofice of the application /retry has no rule",
+    ],
+    [
       "a copied login that only the original uses",
       [["copied"], []].map((middlewares, index) => ({
         id: `/copy${index}`,
