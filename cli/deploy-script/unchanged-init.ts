@@ -17,6 +17,7 @@ case "$* $TF_CLI_ARGS$TF_CLI_ARGS_init$TF_DATA_DIR" in
     last=$(cat $mark 2> /dev/null) && rm $mark && [ ! -d .terraform/modules ] && ! grep -q '^  "module":' cdk.tf.json &&
       [ "$last" = "$(inputs | cksum)" ] && exit 0
     ;;
+  init*) rm -f $mark ;;
   "output -json ") [ ! -d .terraform ] || inputs | cksum > $mark ;;
 esac`;
 
