@@ -7,10 +7,13 @@ import { withTerraformScript } from "./terraform-script";
  */
 const SKIP_UNCHANGED = String.raw`mark=.terraform/mesos-constructs-initialized
 inputs() {
+  command -v "$TERRAFORM_BINARY_NAME"
   sed -En '/^  "(provider|terraform)": [{]/,/^  [}]/p' cdk.tf.json
+  # The type of a resource can name a provider that has no block.
+  sed -En '/^  "(data|resource)": [{]/,/^  [}]/s/^    "([^_"]+).*/\1/p' cdk.tf.json | sort -u
   cat .terraform.lock.hcl
   ls -lLR .terraform/providers
-  ls *.tf *.tf.json
+  for file in *.tf *.tf.json; do [ "$file" = cdk.tf.json ] || cksum "$file"; done
 } 2> /dev/null
 case "$* $TF_CLI_ARGS$TF_CLI_ARGS_init$TF_DATA_DIR" in
   "init " | "init -no-color ")
