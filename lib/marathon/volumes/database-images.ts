@@ -38,7 +38,9 @@ const CONFIGURATION = /^\/etc\/(mysql|my\.cnf|cassandra)/;
 const MOVES_DATA = /^-[Df]|datadir|data[_-]directory|dbpath|config[_-]file|^--config(=|$)|^--defaults-/;
 
 /** A word of a shell command whose meaning is plain. Marathon's ports are the only variables that cannot move the data. */
-const PLAIN_WORD = /^(["']?)((?:[\w./:=,@%+-]|\$PORT\w*|\$\{PORT\w*\})+)\1$/;
+const PLAIN_WORD = /(?:[\w./:=,@%+-]|\$PORT|\$\{PORT\w*\}|'[^']*'|"(?:[^"$`\\]|\$PORT|\$\{PORT\w*\})*")+/g;
+
+const ONLY_PRINTS = /^(--help|--version|-V)$/;
 
 /** Whether an image is one of the official databases, whatever it runs. */
 export function isDatabaseImage(image = ""): boolean {
@@ -52,7 +54,7 @@ export function dataFolderOf(container: TaskContainer): DataFolder | undefined {
   const command = serverArguments(container.command);
   const [, name, tag, digest] = OFFICIAL.exec(image) ?? [];
   const startsServer = command.length === 0 || /^(-.*|(\/.*\/)?(postgres|mysqld|mariadbd|mongod|cassandra))$/.test(command[0]);
-  if (!startsServer || command.some(isUnresolved)) {
+  if (!startsServer || command.some((argument) => isUnresolved(argument) || ONLY_PRINTS.test(argument))) {
     return undefined;
   }
 
@@ -82,9 +84,9 @@ export function mayWriteElsewhere({ image = "", mounts }: TaskContainer): boolea
 
 /** A shell command with only plain words does the same as these arguments. The images' own entrypoint passes them on. */
 function serverArguments(command: readonly string[]): readonly string[] {
-  const split = command.length === 1 ? command[0].trim().split(/ +/) : [];
-  const isPlain = split.length > 0 && split.every((word) => PLAIN_WORD.test(word));
-  const words = isPlain ? split.map((word) => word.replace(PLAIN_WORD, "$2")) : command;
+  const line = command.length === 1 ? command[0].replaceAll("\\\n", "").trim() : "";
+  const split = /^[ \t]*$/.test(line.replace(PLAIN_WORD, "")) ? line.match(PLAIN_WORD) : null;
+  const words = split?.map((word) => word.replace(/(["'])(.*?)\1/gs, "$2")) ?? command;
   const start = words.findIndex((word) => !/^(exec|(\/usr\/local\/bin\/)?docker-entrypoint\.sh)$/.test(word));
   return words.slice(Math.max(start, 0));
 }

@@ -63,6 +63,8 @@ test.each<[...Case, string]>([
   ["--dbpath without a volume", "mongo", [], { args: ["mongod", "--dbpath", "/db"] }, "writes to /db,"],
   ["a shell command", "postgres:17", [], { cmd: "exec docker-entrypoint.sh postgres -c fsync=on" }, "which no volume keeps"],
   ["a port and quotes", "postgres:17", [], { cmd: "exec postgres -p $PORT0 -c 'fsync=on'\n" }, "which no volume keeps"],
+  ["a quoted option", "postgres:17", [], { cmd: "exec postgres -c 'log_line_prefix=%m %p' -c a=\"b c\"" }, "no volume keeps"],
+  ["a continued line", "postgres:17", [], { cmd: "exec postgres \\\n  -c fsync=on" }, "which no volume keeps"],
   ["the server's whole path", "mysql:8", [], { args: ["/usr/sbin/mysqld"] }, "which no volume keeps"],
   ["Cassandra in the foreground", "cassandra:5", [], { args: ["cassandra", "-f"] }, "which no volume keeps"],
   ["a configuration server", "mongo", [], { args: ["mongod", "--configsvr"] }, "which no volume keeps"],
@@ -127,6 +129,9 @@ test.each<Case>([
   ["a volume of Docker", "mongo", [], parameter("mount", "source=db,target=/data/db")],
   ["a shell command that moves the data", "postgres:17", [], { cmd: "exec docker-entrypoint.sh postgres -D /db" }],
   ["a shell command with unknown options", "postgres:17", [], { cmd: "exec postgres $OPTIONS" }],
+  ["a shell command with a quoted variable", "postgres:17", [], { cmd: 'exec postgres "$OPTIONS"' }],
+  ["a shell command with a second line", "postgres:17", [], { cmd: "postgres -C port\nexec psql" }],
+  ["a server that only prints its version", "postgres:17", [], { cmd: "exec postgres --version" }],
   ["a client", "postgres:17", [], { cmd: "exec psql -f report.sql" }],
   ["a different vendor's image", "bitnami/mysql", [], {}],
 ])("accepts %s", (_, image, volumes, fields) => {
