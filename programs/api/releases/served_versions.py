@@ -20,12 +20,11 @@ KEPT_VERSIONS = 5
 
 def pulls_at_each_start(part):
     # type: (Json) -> bool
-    """The tag of such an application, group, or pod can name a different image by now."""
+    """Such an application, group, or pod can get different code by now, from the same tag or the same address."""
     docker = (part.get("container") or {}).get("docker") or {}
     inner = [each for name in ("apps", "groups", "containers") for each in part.get(name) or []]
-    return bool(docker.get("forcePullImage") or (part.get("image") or {}).get("forcePull")) or any(
-        map(pulls_at_each_start, inner)
-    )
+    pulls_image = docker.get("forcePullImage") or (part.get("image") or {}).get("forcePull")
+    return bool(pulls_image or part.get("fetch") or part.get("artifacts")) or any(map(pulls_at_each_start, inner))
 
 
 class ServedVersions(object):

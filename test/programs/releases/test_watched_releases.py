@@ -176,6 +176,7 @@ class Notes(ProgramCase):
                 ({**SERVING, "tasks": [running("a", OLD), running("b", OLD)], "deployments": DEPLOYING}, []),
                 ({**SERVING, "deployments": DEPLOYING}, []),
                 ({**SERVING, "container": pulled}, []),
+                ({**SERVING, "fetch": [{"uri": "https://example.com/shop-latest.tgz"}]}, []),
                 (None, []),
             ],
         )
