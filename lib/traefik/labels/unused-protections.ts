@@ -9,7 +9,8 @@ import { Definition, Definitions, definitionsOf, listed, middlewaresInFlag, name
 
 /** The logins and allow lists of an application that nothing in the app uses. Defining a middleware does not apply it. */
 export function unusedProtections(model: TraefikModel, all: Definitions, application: Workload): WarningDetails[] {
-  return [...withoutUser(model, all, application), ...onStrayRouters(all, application)];
+  const onStray = (["http", "tcp"] as const).flatMap((protocol) => onStrayRouters(all, application, protocol));
+  return [...withoutUser(model, all, application), ...onStray];
 }
 
 function withoutUser(model: TraefikModel, all: Definitions, application: Workload): WarningDetails[] {
@@ -35,22 +36,28 @@ function withoutUser(model: TraefikModel, all: Definitions, application: Workloa
     }));
 }
 
-/** A typo in the name of a router creates a second router for the default host, and leaves the intended one open. */
-function onStrayRouters(all: Definitions, application: Workload): WarningDetails[] {
-  const routers = definitionsOf(application).filter(({ kind }) => kind === "http.routers");
+/** A typo in the name of a router creates a second router without a rule, and leaves the intended one open. */
+function onStrayRouters(all: Definitions, application: Workload, protocol: "http" | "tcp"): WarningDetails[] {
+  const routers = definitionsOf(application).filter(({ kind }) => kind === `${protocol}.routers`);
   const protects = (router: Definition) =>
-    listed(router, "middlewares").some((name) => name !== NEXT_TASK_NAME && /@(?!marathon$)/.test(name)) ||
-    all.reachedFrom("http.middlewares", listed(router, "middlewares"), application).some(isProtection);
-  const open = routers.filter((router) => !protects(router)).map(({ name }) => name);
+    all.reachedFrom(`${protocol}.middlewares`, listed(router, "middlewares"), application).some(isProtection);
+  // The middleware of a different provider can be a login, or anything else.
+  const mayProtect = (router: Definition) =>
+    protects(router) || listed(router, "middlewares").some((name) => name !== NEXT_TASK_NAME && /@(?!marathon$)/.test(name));
+  const namesWithout = (has: (router: Definition) => boolean) => routers.filter((each) => !has(each)).map(({ name }) => name);
 
-  const isStray = ({ name, options }: Definition) =>
-    !options.has("rule") && (options.size === 1 ? open.length > 0 : suggest(name, open) !== undefined);
+  function intendedInsteadOf(router: Definition): string | undefined {
+    const open = namesWithout(mayProtect);
+    const similar = suggest(router.name, protects(router) ? namesWithout(protects) : open);
+    return similar ?? (router.options.size === 1 && open.length > 0 ? open.join(" or ") : undefined);
+  }
 
+  const protectedPart = protocol === "http" ? "the default host, but not" : "nothing, not even";
   return routers
-    .filter((router) => protects(router) && isStray(router))
+    .filter((router) => !router.options.has("rule") && mayProtect(router) && intendedInsteadOf(router) !== undefined)
     .map((router) => ({
       id: "unused-protection",
-      what: `${nameOf(router)} has no rule, so its middlewares protect the default host, but not the router ${open.join(" or ")}`,
+      what: `${nameOf(router)} has no rule, so its middlewares protect ${protectedPart} the router ${intendedInsteadOf(router)}`,
       fix: "correct the router's name in that label, or give the router a rule",
     }));
 }

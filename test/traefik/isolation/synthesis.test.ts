@@ -108,6 +108,36 @@ describe("synthesis", () => {
       "the router ofice of the application /retry has no rule",
     ],
     [
+      "a login on a misspelled router, if the intended one has a middleware of a different provider",
+      [
+        {
+          id: "/packed",
+          labels: {
+            [`${R}.admin.rule`]: "Host(`admin.example.com`)",
+            [`${R}.admin.middlewares`]: "compress@file",
+            [`${R}.amdin.middlewares`]: "packed",
+            "traefik.http.middlewares.packed.basicauth.users": "a:b",
+          },
+        },
+      ],
+      "the router amdin of the application /packed has no rule",
+    ],
+    [
+      "an allow list on a misspelled TCP router",
+      [
+        {
+          id: "/stream",
+          labels: {
+            "traefik.tcp.routers.db.rule": "HostSNI(`db.example.com`)",
+            "traefik.tcp.routers.db.tls.passthrough": "true",
+            "traefik.tcp.routers.bd.middlewares": "office",
+            "traefik.tcp.middlewares.office.ipallowlist.sourcerange": "10.0.0.0/8",
+          },
+        },
+      ],
+      "so its middlewares protect nothing, not even the router db",
+    ],
+    [
       "a copied login that only the original uses",
       [["copied"], []].map((middlewares, index) => ({
         id: `/copy${index}`,
