@@ -6,7 +6,7 @@
 import json
 import sys
 import threading
-from typing import Any, Dict, List, Optional, Tuple
+from typing import Any, Dict, List, Optional, Set, Tuple
 
 from programs.installed.traefik.claim_holders import Claimant, Holders
 from programs.installed.traefik.label_harms import harm_of_address_index
@@ -21,7 +21,8 @@ class Isolation(object):
         # type: (Json, str) -> None
         self.settings = settings
         self.holders_file = holders_file
-        self.has_answered = False
+        # The claims that the last answer has granted, and the applications that it has refused nothing. None before the first answer.
+        self.last = None  # type: Optional[Tuple[Keys, Set[str]]]
         self.lock = threading.Lock()
         self.holders = Holders()
         self.known = {}  # type: Dict[str, Claimant]
@@ -34,8 +35,10 @@ class Isolation(object):
             claimants = self.claimants_for(apps)
             harms = [(each.id, each.harm or harm_of_address_index(each.app)) for each in claimants]
             reasons = {app_id: harm for app_id, harm in harms if harm}
-            kept = self.without_conflicts([each for each in claimants if each.id not in reasons], reasons)
+            held, satisfied = self.last or load_holders(self.holders_file, claimants)
+            kept = self.without_conflicts([each for each in claimants if each.id not in reasons], held, satisfied, reasons)
             kept = without_unprotected(kept, reasons)
+            self.remember(reasons)
 
             by_id = {each.id: each.app for each in kept}
             for app_id, reason in sorted(reasons.items()):
@@ -57,28 +60,25 @@ class Isolation(object):
             self.known[inputs].app = app
         return list(self.known.values())
 
-    def without_conflicts(self, claimants, reasons):
-        # type: (List[Claimant], Dict[str, str]) -> List[Claimant]
+    def without_conflicts(self, claimants, held, satisfied, reasons):
+        # type: (List[Claimant], Keys, Set[str], Dict[str, str]) -> List[Claimant]
         """An application keeps its claims while it is unhealthy, but not after it was scaled to zero."""
         suspended = [each for each in claimants if not each.app["tasks"] and each.app.get("instances") == 0]
-        last = self.holders.keys if self.has_answered else load_holders(self.holders_file, claimants)
-        active = sorted(set(claimants) - set(suspended), key=lambda each: self.seniority(each, last))
+        active = sorted(set(claimants) - set(suspended), key=lambda each: seniority(each, satisfied))
         self.holders = Holders()
         for each in active:
-            self.holders.add(each, last.get(each.id, set()))
+            self.holders.add(each, held.get(each.id, set()))
         granted = list(filter(None, [self.grant(each, reasons) for each in active]))
-        if self.holders.keys != last or not self.has_answered:
-            save_holders(self.holders_file, self.holders.keys)
-        self.has_answered = True
         # Its routers answer with 503, but could still change the TLS options of a host.
         return [each for each in suspended if not any(self.holders.name_conflicts(each))] + granted
 
-    def seniority(self, claimant, held):
-        # type: (Claimant, Keys) -> Tuple[bool, bool, Any, str]
-        """The order for new claims. A holder that changes its labels precedes an application that waits for its route."""
-        is_waiting = claimant.id in self.reasons or not held.get(claimant.id)
-        changed_at = (claimant.app.get("versionInfo") or {}).get("lastConfigChangeAt", "")
-        return is_waiting, claimant.is_by_hand, changed_at, claimant.id
+    def remember(self, reasons):
+        # type: (Dict[str, str]) -> None
+        held = self.holders.keys
+        state = held, {app_id for app_id, keys in held.items() if keys and app_id not in reasons}
+        if state != self.last:
+            save_holders(self.holders_file, *state)
+        self.last = state
 
     def grant(self, claimant, reasons):
         # type: (Claimant, Dict[str, str]) -> Optional[Claimant]
@@ -97,6 +97,13 @@ class Isolation(object):
 
         self.holders.add(claimant, claimant.keys)
         return claimant
+
+
+def seniority(claimant, satisfied):
+    # type: (Claimant, Set[str]) -> Tuple[bool, bool, Any, str]
+    """The order for new claims. A holder that changes its labels precedes an application that waits for its route."""
+    changed_at = (claimant.app.get("versionInfo") or {}).get("lastConfigChangeAt", "")
+    return claimant.id not in satisfied, claimant.is_by_hand, changed_at, claimant.id
 
 
 def is_separable(claimant, router):

@@ -4,7 +4,7 @@ import hashlib
 import json
 import os
 import sys
-from typing import Any, Dict, List, Set
+from typing import Any, Dict, List, Set, Tuple
 
 from programs.installed.traefik.claim_holders import Claimant
 
@@ -19,22 +19,27 @@ def digest_of(key):
 
 
 def load_holders(path, claimants):
-    # type: (str, List[Claimant]) -> Keys
+    # type: (str, List[Claimant]) -> Tuple[Keys, Set[str]]
+    """Returns the claims that still exist, and the applications that had got everything that they claimed."""
     try:
         with open(path) as file:
-            saved = {app_id: set(digests) for app_id, digests in json.load(file).items()}
-    except (AttributeError, EnvironmentError, TypeError, ValueError) as error:
+            document = json.load(file)
+        saved = {app_id: set(digests) for app_id, digests in document["claims"].items()}
+        satisfied = set(document["satisfied"])
+    except (AttributeError, EnvironmentError, KeyError, TypeError, ValueError) as error:
         sys.stderr.write("No holders of routes are known, so the oldest definitions get them: %s\n" % error)
-        return {}
-    return {each.id: {key for key in each.keys if digest_of(key) in saved[each.id]} for each in claimants if each.id in saved}
+        return {}, set()
+    keys = {each.id: {key for key in each.keys if digest_of(key) in saved[each.id]} for each in claimants if each.id in saved}
+    return keys, satisfied
 
 
-def save_holders(path, keys):
-    # type: (str, Keys) -> None
+def save_holders(path, keys, satisfied):
+    # type: (str, Keys, Set[str]) -> None
     """A full disk must not stop the routing."""
+    claims = {app_id: sorted(map(digest_of, held)) for app_id, held in keys.items()}
     try:
         with open(path + ".new", "w") as file:
-            json.dump({app_id: sorted(map(digest_of, held)) for app_id, held in keys.items()}, file)
+            json.dump({"claims": claims, "satisfied": sorted(satisfied)}, file)
         os.rename(path + ".new", path)
     except EnvironmentError as error:
         sys.stderr.write("The holders of routes cannot be saved: %s\n" % error)

@@ -122,13 +122,27 @@ describe.each(PYTHONS)("with %s, the task filter", (python) => {
       }
     });
 
-    test.each(["", "[]", '{"/newer": 1}'])("prefers the older definition if the file of holders contains %j", async (text) => {
-      await shown(at("newer", "a"));
-      writeFileSync(cluster.path("/holders.json"), text);
+    test("leaves a host to its holder if that changes its router while the filter is down", async () => {
+      const keeper = at("keeper", "kept");
+      const rival = { id: "/rival", labels: { ...at("rival", "own").labels, ...at("taken", "kept").labels } };
+      const changed = { ...keeper, labels: { ...keeper.labels, "traefik.http.routers.to-keeper.entrypoints": "http" } };
+      await shown(keeper);
+      await shown(rival, keeper);
       await cluster.startFilter(python);
 
-      expect(await shown(at("older", "a"), at("newer", "a"))).toEqual(["/older"]);
+      expect((await listed(rival, changed)).map(({ labels }) => labels)).toEqual([at("rival", "own").labels, changed.labels]);
     });
+
+    test.each(["", "[]", '{"claims": {"/newer": 1}}'])(
+      "prefers the older definition if the file of holders contains %j",
+      async (text) => {
+        await shown(at("newer", "a"));
+        writeFileSync(cluster.path("/holders.json"), text);
+        await cluster.startFilter(python);
+
+        expect(await shown(at("older", "a"), at("newer", "a"))).toEqual(["/older"]);
+      },
+    );
 
     test("prefers a default route to a router in labels if both are new", async () => {
       expect(await shown(at("old", "web.marathon"), { id: "/web" })).toEqual(["/web"]);
