@@ -112,9 +112,24 @@ function describeJenkins(isClosed: boolean): void {
       expect(await jenkins.result(await jenkins.start("anywhere"))).toBe("SUCCESS");
     });
 
-    observe("keeps its history through a restart, and reports a plugin that has not loaded", async (session) => {
+    observe("lets a build finish before a restart, and starts a queued one afterward", async () => {
+      const { finish } = await startLongBuild();
+      const processId = () => onJenkins("systemctl show --property=MainPID jenkins");
+      const before = await processId();
+      await onJenkins("systemctl restart --no-block jenkins");
+      // Without a build, the stop would begin after ten seconds.
+      await onJenkins("sleep 20");
+      const queued = await jenkins.start("hello");
+
+      expect(await processId()).toBe(before);
+      expect(await finish()).toBe("SUCCESS");
+      expect(await jenkins.result(queued)).toBe("SUCCESS");
+      expect(await processId()).not.toBe(before);
+    });
+
+    observe("keeps its history through a crash, and reports a plugin that has not loaded", async (session) => {
       const { build } = await startLongBuild();
-      await onJenkins("touch /var/lib/jenkins/plugins/instance-identity.jpi.disabled; systemctl restart jenkins");
+      await onJenkins("touch /var/lib/jenkins/plugins/instance-identity.jpi.disabled; systemctl kill --signal=KILL jenkins");
       expect(await jenkins.result("/job/hello/1")).toBe("SUCCESS");
       expect(await jenkins.result(build)).toMatch(/^(FAILURE|ABORTED)$/);
       await expectNoBuildAgents();
@@ -200,6 +215,9 @@ function describeJenkins(isClosed: boolean): void {
 
   observe("keeps its history on a new machine, and ends the orphaned build agent", async (session) => {
     const { build } = await startLongBuild();
+    // The stop would wait ten minutes for this build.
+    const folder = "/run/systemd/system/jenkins.service.d";
+    await onJenkins(`mkdir -p ${folder}; printf '[Service]\\nExecStop=\\n' > ${folder}/no-wait.conf; systemctl daemon-reload`);
     await session.succeed("replace", "jenkins-1", "--yes");
     await expectNoBuildAgents(60);
     expect(await jenkins.result(build)).toMatch(/^(FAILURE|ABORTED)$/);
