@@ -21,25 +21,30 @@ class ReleaseClock(object):
         # Why the wait has ended early.
         self.hopeless = ""
         self.has_overtime = False
-        # When an application last had more healthy instances than ever before in this wait.
-        self.improved_at = time.time()
-        # For each version of an application, its highest numbers of running and of healthy instances.
-        self.best = {}  # type: Dict[Tuple[str, str], Tuple[int, int]]
+        self.started_at = time.time()
+        # When an application first reached the number of healthy instances that it has now.
+        self.improved_at = self.started_at
+        # For each version of an application: its highest number of running instances, and when it first had 0, 1, 2, ... healthy ones.
+        self.most_running = {}  # type: Dict[Tuple[str, str], int]
+        self.healthy_at = {}  # type: Dict[Tuple[str, str], List[float]]
         self.forgiven = set()  # type: Set[str]
 
     def note_progress(self, apps):
         # type: (List[Json]) -> None
         """Only a new maximum counts, so an instance that keeps restarting gains no time."""
+        self.improved_at = self.started_at
         for app in apps:
             version = (app["id"], app.get("versionInfo", {}).get("lastConfigChangeAt", ""))
             running, healthy, _ = instance_counts(app)
-            most_running, most_healthy = self.best.get(version, (0, 0))
-            self.best[version] = (max(running, most_running), max(healthy, most_healthy))
-
-            if healthy > most_healthy:
-                self.improved_at = time.time()
-            if running > most_running or healthy > most_healthy:
+            most_running = self.most_running.get(version, 0)
+            times = self.healthy_at.setdefault(version, [self.started_at])
+            if running > most_running or healthy >= len(times):
                 self._renew()
+
+            self.most_running[version] = max(running, most_running)
+            times.extend([time.time()] * (healthy + 1 - len(times)))
+            # Instances that crash in turn can all be healthy for a moment. That is no improvement once it is over.
+            self.improved_at = max(self.improved_at, times[healthy])
 
     def note_failure(self, app_id):
         # type: (str) -> None

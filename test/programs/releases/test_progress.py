@@ -135,6 +135,10 @@ class Waiting(ProgressCase):
         states = {0: app(0, 0), **crashes(10, 40), 50: app(1, 1), **crashes(70, healthy=1), 80: healthy_since(80)}
         self.assertEqual(self.outcome(states, gives_up=True), (140, "healthy"))
 
+    def test_gives_up_although_crashing_instances_were_all_healthy_for_a_moment(self):
+        states = {0: app(1, 1), **crashes(10, 40, healthy=1), 60: app(2, 2), **crashes(70, 100, 130, healthy=1)}
+        self.assertEqual(self.outcome(states, gives_up=True), (72, "instances keep failing"))
+
 
 class Scaling(ProgressCase):
     """Two instances have run before, and one of them crashes every 20 seconds."""

@@ -32,6 +32,8 @@ class Clock(ProgramCase):
                 ({10: app(1, 0), 20: app(1, 1)}, (120, 20)),
                 ({10: app(1, 1), 20: app(1, 1)}, (110, 10)),
                 ({10: app(1, 1), 20: app(0, 0), 30: app(1, 1)}, (110, 10)),
+                ({10: app(1, 1), 20: app(2, 2), 30: app(1, 1)}, (120, 10)),
+                ({10: app(2, 2), 30: app(1, 1)}, (110, 10)),
                 ({10: app(1, 1), 20: app(1, 1, id="/other")}, (120, 20)),
                 ({10: app(1, 1), 20: app(1, 1, versionInfo={"lastConfigChangeAt": OLD})}, (120, 20)),
                 ({10: without(app(1, 1), "versionInfo")}, (110, 10)),
