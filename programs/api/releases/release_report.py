@@ -32,6 +32,8 @@ MAX_LISTED = 10
 # Reading an agent can take seconds.
 MAX_WITH_OUTPUT = 3
 
+RESTARTED = "instances ended and started again%s; read their output with %s"
+
 
 class Findings(object):
     """What a wait has learned about one application or pod."""
@@ -43,9 +45,8 @@ class Findings(object):
         self.probes = ReleaseProbes(step)
 
 
-def logs_command(app, failures):
-    # type: (Json, Failures) -> str
-    ended = failures.last_ended or {}
+def logs_command(app, ended):
+    # type: (Json, Json) -> str
     task_id = ended.get("taskId") or ended.get("id")
     return "logs %s %s" % (app["id"], "--task " + task_id if task_id else "--previous")
 
@@ -62,8 +63,12 @@ def failure_lines(step, app, failures, shows_older):
     lines, failure, restarts = [], failures.last, failures.restarts
     # Without an image, there is no output to read.
     if restarts and not is_failed_pull(failure):
-        count = " (%d %s)" % (restarts, "restart" if restarts == 1 else "restarts") if step.is_overdue() else ""
-        lines.append("instances ended and started again%s; read their output with %s" % (count, logs_command(app, failures)))
+        count = "%d %s" % (restarts, "restart" if restarts == 1 else "restarts")
+        # The count and the task change with each restart, and a wait prints every new line.
+        if step.is_overdue():
+            lines.append(RESTARTED % (" (%s)" % count, logs_command(app, failures.last_ended or {})))
+        else:
+            lines.append(RESTARTED % ("", logs_command(app, {})))
     if failure and (shows_older or failures.is_recent):
         place = "".join(text % failure[name] for text, name in ((" of %s", "container"), (" on %s", "host")) if failure.get(name))
         cause = " ".join(without_secrets(step, failure[name]) for name in ("state", "message") if failure.get(name))

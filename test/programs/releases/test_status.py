@@ -31,6 +31,7 @@ DELAYED = {"delay": {"timeLeftSeconds": 1}}
 
 LAST_FAILURE = "last failure: TASK_FAILED Command exited with status 1"
 RESTARTED = "instances ended and started again%s; read their output with logs /web --task %s"
+STILL_RESTARTING = "instances ended and started again; read their output with logs /web --previous"
 HEALTH_ADVICE = [
     "the program must listen on 0.0.0.0:$PORT0, and answer GET /",
     "if it only starts slowly, raise gracePeriod in healthChecks, and timeout",
@@ -149,7 +150,7 @@ class Lines(ProgramCase):
                 ([app(1, 1, outdated=1, **NO_SPARE)], {}, ["1 of 2 instances started, 1 healthy, and 1 of an older version"]),
                 ([app(deployments=DEPLOYING)], {}, ["2 of 2 instances started, 2 healthy", "deployment d1 is still running"]),
                 ([app(0, 0)], {"count": 2}, ["0 of 2 instances started, 0 healthy", "waiting for offers"]),
-                (restarting(1, healthChecks=[]), {}, ["2 of 2 instances started, 2 healthy", RESTARTED % ("", 0)]),
+                (restarting(1, healthChecks=[]), {}, ["2 of 2 instances started, 2 healthy", STILL_RESTARTING]),
             ],
         )
 
