@@ -109,6 +109,8 @@ export function literal(value: string | undefined): string | undefined {
   return value?.includes("${") === true ? undefined : value;
 }
 
+export class UnknownStack extends Failure {}
+
 type Part = Omit<Stack, "account" | "hasAmbiguousRegion">;
 
 function partReader(folder: string): (names: readonly string[]) => Part[] {
@@ -119,7 +121,7 @@ function partReader(folder: string): (names: readonly string[]) => Part[] {
   const read = (name: string): Part[] => {
     const { json, directory } = readers.get(name)?.() ?? {};
     if (json === undefined) {
-      throw new Failure(`${folder} has no stack ${name}`, `use one of ${all.join(", ")}`);
+      throw new UnknownStack(`${folder} has no stack ${name}`, `use one of ${all.join(", ")}`);
     }
     return partsIn(name, json, directory, new Date(modified(isRejected ? rejected : manifest)));
   };

@@ -2,10 +2,11 @@ import { setTimeout } from "node:timers/promises";
 import { Command, InvalidArgumentError } from "commander";
 import { Cluster } from "../../cluster/cluster";
 import { withoutOverduePickups } from "../../cluster/pickup-times";
+import { Failure } from "../../failure";
 import { ClusterHealth } from "../../health/cluster-health";
 import { connectionFailure, healthProblems, listProblems, Problem } from "../../health/problems";
 import { required } from "../../health/reading";
-import { Stack, stackReader } from "../../stacks/stacks";
+import { Stack, StackReader, stackReader, UnknownStack } from "../../stacks/stacks";
 import { ClusterOptions, STACK_OPTION } from "../../tasks/cluster-option";
 import { isApplication } from "../../tasks/task";
 import { visibleJson } from "../../terminal/escape";
@@ -76,7 +77,7 @@ export function statusCommand(): Command {
         return;
       }
       const [read, names] = [stackReader(options), stack === undefined ? words : [...words, stack]];
-      refuseInTeam(read(names));
+      refuseInTeam(namedStacks(read, names));
       const cluster = await Cluster.find(options, names, read);
       cluster.requireAccess();
       const moving = await moveStatusOf(cluster, read, wait === true ? timeout : 0);
@@ -204,5 +205,14 @@ async function waitUntilHealthy(
     }
     // An apply can replace instances in the meantime.
     await Promise.all(cluster.stacks.map((stack) => stack.readState()));
+  }
+}
+
+/** Without its slash, the ID of an application looks like the name of a stack. */
+function namedStacks(read: StackReader, names: readonly string[]): Stack[] {
+  try {
+    return read(names);
+  } catch (error) {
+    throw error instanceof UnknownStack ? new Failure(error.what, `${error.fix}, or start an application's ID with /`) : error;
   }
 }

@@ -139,3 +139,8 @@ test("names an application that Marathon does not have", async () => {
   const stderr = expect.stringContaining("Marathon has no application or pod /absent");
   expect(await tasks.run("status", "/absent")).toMatchObject({ status: 1, stderr });
 });
+
+test("explains an ID without its slash", async () => {
+  const stderr = expect.stringContaining("has no stack api; use one of mesos, or start an application's ID with /");
+  expect(await tasks.run("status", "api")).toMatchObject({ status: 1, stderr });
+});
