@@ -16,6 +16,7 @@ import { definitionWarnings, unusableLabels } from "./labels/label-checks";
 import { Definitions, isEnabled } from "./labels/label-definitions";
 import { referenceWarnings, usesOf } from "./labels/label-references";
 import { lostMiddlewares } from "./labels/lost-middlewares";
+import { unhashedPasswords } from "./labels/unhashed-passwords";
 import { unusedProtections } from "./labels/unused-protections";
 import { nameInDomain, privateHost, publicHost } from "./network/default-hosts";
 import { checkPublicHost, isAlias, missingRecord } from "./network/public-hosts";
@@ -50,6 +51,7 @@ export function traefikProxy(
       hasUsableLabels(application)
         ? [
             ...definitionWarnings(model, application),
+            ...unhashedPasswords(application),
             ...usesOf(model, application).flatMap((use) => referenceWarnings(model, definitions, use)),
             ...recordWarnings(model, masters, application),
           ]

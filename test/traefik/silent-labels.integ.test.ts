@@ -48,7 +48,7 @@ const MIDDLEWARES: Entry[][] = [
     ["replacepathregex.replacement", ["/x"], []],
   ],
   [
-    ["basicauth.users", ["a:$apr1$x$y", "a:x, b:y"], ["a", "a:b:c"]],
+    ["basicauth.users", ["a:$apr1$x$y", "a:$2y$x, b:{SHA}y"], ["a", "a:b:c"]],
     ["basicauth.realm", ["staff"], []],
   ],
   [["digestauth.users", ["a:r:x"], ["a:x"]]],
