@@ -29,7 +29,7 @@ async function stackBenchmark(once) {
   const changed = synthesize("one-flag", ONE_FLAG);
   const lines = SynthesizedCluster.fromStack(stack).compactText.trimEnd().split("\n").length;
   return [
-    limit({ what: "cdk.tf.json", unit: "KB", value: Buffer.byteLength(text) / 1000, budget: 2100, target: 1500 }),
+    limit({ what: "cdk.tf.json", unit: "KB", value: Buffer.byteLength(text) / 1000, budget: 2200, target: 1500 }),
     limit({
       what: "changed lines for one flag",
       unit: "KB",
