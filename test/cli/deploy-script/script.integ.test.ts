@@ -181,6 +181,7 @@ test("with real cdktn and Terraform, initializes only after a failure or a chang
   expect(await deployWith("echo 1", "first.tfstate")).toEqual({ status: 0, hasInitialized: true });
   expect(await deployWith("exit 1", "first.tfstate")).toEqual({ status: 1, hasInitialized: false });
   expect(await deployWith("echo 2", "first.tfstate")).toEqual({ status: 0, hasInitialized: true });
+  expect(await deployWith("echo 2", "first.tfstate", "--migrate-state")).toEqual({ status: 0, hasInitialized: true });
   expect(await deployWith("exit 2", "first.tfstate", "--migrate-state")).toEqual({ status: 1, hasInitialized: true });
   expect(await deployWith("echo 2", "first.tfstate")).toEqual({ status: 0, hasInitialized: true });
   expect(await deployWith("echo 2", "second.tfstate")).toMatchObject({ hasInitialized: true });
