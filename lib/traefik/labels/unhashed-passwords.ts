@@ -5,7 +5,7 @@ import { definitionsOf, listed, nameOf } from "./label-definitions";
 /** MD5 and bcrypt start with a dollar sign. */
 const HASHED_USER = /^[^:]*:(\$|\{SHA\})/;
 
-/** Traefik loads such a login without an error, and then refuses the user. The warning omits the value, which is a password. */
+/** Traefik loads a plain password without an error, and then refuses its user. The warning must not repeat the password. */
 export function unhashedPasswords(application: Workload): WarningDetails[] {
   return definitionsOf(application)
     .filter((definition) => listed(definition, "basicauth.users").some((user) => !HASHED_USER.test(user)))

@@ -54,10 +54,12 @@ function onStrayRouters(all: Definitions, application: Workload, protocol: "http
 
   const protectedPart = protocol === "http" ? "the default host, but not" : "nothing, not even";
   return routers
-    .filter((router) => !router.options.has("rule") && mayProtect(router) && intendedInsteadOf(router) !== undefined)
-    .map((router) => ({
+    .filter((router) => !router.options.has("rule") && mayProtect(router))
+    .map((router) => ({ router, intended: intendedInsteadOf(router) }))
+    .filter(({ intended }) => intended !== undefined)
+    .map(({ router, intended }) => ({
       id: "unused-protection",
-      what: `${nameOf(router)} has no rule, so its middlewares protect ${protectedPart} the router ${intendedInsteadOf(router)}`,
+      what: `${nameOf(router)} has no rule, so its middlewares protect ${protectedPart} the router ${intended}`,
       fix: "correct the router's name in that label, or give the router a rule",
     }));
 }

@@ -43,7 +43,7 @@ class ReleaseClock(object):
 
             self.most_running[version] = max(running, most_running)
             times.extend([time.time()] * (healthy + 1 - len(times)))
-            # Instances that crash in turn can all be healthy for a moment. That is no improvement once it is over.
+            # Instances that crash in turn can all be healthy for a moment. Such a peak stops counting after the next crash.
             self.improved_at = max(self.improved_at, times[healthy])
 
     def note_failure(self, app_id):

@@ -21,7 +21,7 @@ class Isolation(object):
         # type: (Json, str) -> None
         self.settings = settings
         self.holders_file = holders_file
-        # The claims that the last answer has granted, and the applications that it has refused nothing. None before the first answer.
+        # From the last answer: the granted claims, and the applications that got all of their claims. None before the first answer.
         self.last = None  # type: Optional[Tuple[Keys, Set[str]]]
         self.lock = threading.Lock()
         self.holders = Holders()

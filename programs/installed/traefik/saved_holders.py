@@ -20,7 +20,7 @@ def digest_of(key):
 
 def load_holders(path, claimants):
     # type: (str, List[Claimant]) -> Tuple[Keys, Set[str]]
-    """Returns the claims that still exist, and the applications that had got everything that they claimed."""
+    """Returns the claims that still exist, and the applications that got all of their claims in the last answer."""
     try:
         with open(path) as file:
             document = json.load(file)
