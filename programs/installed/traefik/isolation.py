@@ -13,6 +13,7 @@ from programs.installed.traefik.label_harms import harm_of_address_index
 from programs.installed.traefik.label_routing import Router, routing_inputs
 from programs.installed.traefik.lost_protections import lost_protections, middlewares_in
 from programs.installed.traefik.saved_holders import Keys, load_holders, save_holders
+from programs.installed.traefik.usable_middlewares import CheckedFiles
 from programs.shared.marathon_health import Json
 
 
@@ -118,11 +119,16 @@ def is_separable(claimant, router):
 def without_unprotected(claimants, reasons):
     # type: (List[Claimant], Dict[str, str]) -> List[Claimant]
     """Traefik gets the middlewares only of applications with tasks. A skipped application can take more of them along."""
+    files = {}  # type: CheckedFiles
     while True:
         served = [each for each in claimants if each.app["tasks"]]
         private = middlewares_in([each.routing for each in served])
         public = middlewares_in([each.routing for each in served if each.routing.is_public])
-        lost = {each.id: reason for each in served for reason in lost_protections(each.routing, each.addresses, private, public)}
+        lost = {
+            each.id: reason
+            for each in served
+            for reason in lost_protections(each.routing, each.addresses, private, public, files)
+        }
         if not lost:
             return claimants
         reasons.update(lost)

@@ -9,7 +9,7 @@ from typing import Dict, Iterator, List, Optional, Tuple
 from programs.installed.traefik.label_routing import Options, Router, Routing, items_of, local_name
 from programs.installed.traefik.route_claims import Address
 from programs.installed.traefik.rule_terms import covers
-from programs.installed.traefik.usable_middlewares import is_usable, types_of
+from programs.installed.traefik.usable_middlewares import CheckedFiles, is_usable, types_of
 
 # By protocol and name.
 Middlewares = Dict[Tuple[str, str], Options]
@@ -52,8 +52,8 @@ def checks_address(router):
     return bool(re.search(r"(?i)\bClientIP\s*\(", router.options.get("rule", "")))
 
 
-def lost_protections(routing, addresses, private, public):
-    # type: (Routing, List[Address], Middlewares, Middlewares) -> Iterator[str]
+def lost_protections(routing, addresses, private, public, files):
+    # type: (Routing, List[Address], Middlewares, Middlewares, CheckedFiles) -> Iterator[str]
     """`private` and `public` are the middlewares that the two processes of Traefik have."""
     settings = routing.settings
     routers = [router for router in routing.routers if router.protocol == "http"]
@@ -69,7 +69,7 @@ def lost_protections(routing, addresses, private, public):
 
     for address in addresses:
         used = middlewares_on(address.router, public if address.place[0] == "public" else private)
-        missing = sorted(name for name, options in used.items() if not can_exist(name, options, settings["providers"]))
+        missing = sorted(name for name, options in used.items() if not can_exist(name, options, settings["providers"], files))
         others = (each for each in addresses if each.place[0] == address.place[0] and each.router is not address.router)
         # Traefik drops a router that lacks a middleware.
         if missing and any(covers(each.term, address.term) for each in others):
@@ -84,10 +84,10 @@ def replaces(router, protection, known):
     return has_middleware or protection == "allow list" and checks_address(router)
 
 
-def can_exist(name, options, providers):
-    # type: (str, Optional[Options], List[str]) -> bool
+def can_exist(name, options, providers, files):
+    # type: (str, Optional[Options], List[str], CheckedFiles) -> bool
     if options is not None:
-        return is_usable(options)
+        return is_usable(options, files)
     return name == NEXT_TASK or name.partition("@")[2] in providers
 
 

@@ -3,12 +3,15 @@
 import io
 import os
 import socket
-from typing import Set
+from typing import Dict, Set, Tuple
 
 from programs.installed.traefik.label_routing import Options, items_of
 
 # The number of colons in each user.
 LOGINS = {"basicauth": 1, "digestauth": 2}
+
+# Whether a file is valid, by its path and the number of colons. Many routers can share one long file.
+CheckedFiles = Dict[Tuple[str, int], bool]
 
 
 def types_of(options):
@@ -16,16 +19,18 @@ def types_of(options):
     return {name.split(".")[0] for name, value in options.items() if "." in name or value.lower() == "true"}
 
 
-def is_usable(options):
-    # type: (Options) -> bool
+def is_usable(options, files):
+    # type: (Options, CheckedFiles) -> bool
     types = types_of(options)
     if len(types) != 1:
         return False
     kind = types.pop()
     if kind in LOGINS:
-        path = options.get(kind + ".usersfile")
-        has_users = all(user.count(":") == LOGINS[kind] for user in items_of(options, kind + ".users"))
-        return has_users and (not path or is_file_of_users(path, LOGINS[kind]))
+        path, colons = options.get(kind + ".usersfile"), LOGINS[kind]
+        if path and (path, colons) not in files:
+            files[path, colons] = is_file_of_users(path, colons)
+        has_users = all(user.count(":") == colons for user in items_of(options, kind + ".users"))
+        return has_users and (not path or files[path, colons])
     if kind in ("ipallowlist", "ipwhitelist"):
         blocks = items_of(options, kind + ".sourcerange")
         return bool(blocks) and all(map(is_block, blocks))
