@@ -43,6 +43,7 @@ export function traefikProxy(
     serve: (application) => serve(model, masters, application),
     checkLabels: (application) => [
       ...(isVersion2(model.version) ? neighbors.errorsOf(application) : []),
+      ...(hasUsableLabels(application) ? unhashedPasswords(application) : []),
       ...(isHiddenByTags(model.marathon, application.labels) ? [] : lostRestrictions(model, definitions, application)),
     ],
     unusedProtections: (application) =>
@@ -51,7 +52,6 @@ export function traefikProxy(
       hasUsableLabels(application)
         ? [
             ...definitionWarnings(model, application),
-            ...unhashedPasswords(application),
             ...usesOf(model, application).flatMap((use) => referenceWarnings(model, definitions, use)),
             ...recordWarnings(model, masters, application),
           ]

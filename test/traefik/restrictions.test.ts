@@ -28,7 +28,7 @@ function errorsOf(version: Version, application: Case): string[] {
 }
 
 const LOGIN_IN_1 = { "traefik.frontend.auth.basic.users": "a:b" };
-const LOGIN_IN_2 = { [`${M}.login.basicauth.users`]: "a:b" };
+const LOGIN_IN_2 = { [`${M}.login.basicauth.users`]: "a:$2y$b" };
 const behind = (middleware: string, labels: Record<string, string> = {}): Case => ({
   routes: [{ middlewares: [middleware] }],
   labels,
@@ -56,7 +56,7 @@ test.each([
 });
 
 test.each([
-  ["basicauth.users", "a:b", "login"],
+  ["basicauth.users", "a:$2y$b", "login"],
   ["digestauth.users", "a:b:c", "login"],
   ["forwardAuth.address", "https://sso", "login"],
   ["ipallowlist.sourcerange", "10.0.0.0/8", "allow list"],

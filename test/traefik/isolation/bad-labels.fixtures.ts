@@ -82,7 +82,7 @@ const SERVICE = entries(
   ["failover.service", "plain"],
 );
 const MIDDLEWARE = entries(
-  ["basicauth.users", "other:x"],
+  ["basicauth.users", "other:$2y$x"],
   ["compress", "true"],
   ["chain.middlewares", "OWN,login"],
   ["errors.service", "plain"],

@@ -33,7 +33,7 @@ const PUBLIC = { "mesos-constructs.internetFacing": "true" };
 const HOST = "Host(`h~`)";
 const ALL = "HostSNI(`*`)";
 const PORT = { "loadbalancer.server.port": "index:0" };
-const LOGIN = middleware("m~", { "basicauth.users": "a:b" });
+const LOGIN = middleware("m~", { "basicauth.users": "a:$2y$b" });
 const WITH_LOGIN = { ...LOGIN, ...router("a~", { middlewares: "m~" }) };
 const ALLOWED = middleware("m~", { "ipallowlist.sourcerange": "10.0.0.0/8" });
 const LIST = { ...router("a~", { middlewares: "m~" }), ...ALLOWED };
@@ -129,7 +129,7 @@ const PLAIN: Example[] = [
   ["the name of a default router", [{}, router("a~", { rule: HOST })], "the HTTP router a~"],
   ["the name of a service", [service("web~", PORT), service("web~", PORT)], "the HTTP service web~"],
   ["the name of a default service", [{}, service("a~", PORT)], "the HTTP service a~"],
-  ["the name of a middleware", [WITH_LOGIN, middleware("m~", { "basicauth.users": "a:c" })], "the HTTP middleware m~"],
+  ["the name of a middleware", [WITH_LOGIN, middleware("m~", { "basicauth.users": "a:$2y$c" })], "the HTTP middleware m~"],
   [
     "headers in two spellings",
     ["A", "a"].map((name) => middleware("m~", { [`headers.customRequestHeaders.${name}`]: "b" })),
@@ -139,7 +139,7 @@ const PLAIN: Example[] = [
   ["a replica", [REPLICA, { ...REPLICA, ...service("web~", { "loadbalancer.server.port": "80" }) }]],
   [
     "equal middlewares",
-    [WITH_LOGIN, { ...middleware("m~", { "BasicAuth.Users": "a:b" }), ...router("b~", { middlewares: "m~" }) }],
+    [WITH_LOGIN, { ...middleware("m~", { "BasicAuth.Users": "a:$2y$b" }), ...router("b~", { middlewares: "m~" }) }],
   ],
   ["an ID that starts like an entry point, with only that one", [{}, { id: "/http-a~" }]],
 
@@ -161,7 +161,7 @@ const PLAIN: Example[] = [
   ["a login in HAProxy's own words", [{ HAPROXY_0_BACKEND_HEAD: "backend a\n  http-request auth" }], "HAPROXY_0_BACKEND_HEAD"],
   ["a template of HAProxy without a rule", [{ HAPROXY_0_BACKEND_HEAD: "backend a\n  # http-request deny" }]],
   ...["m~@docker", "m~@file"].map((name) => withoutLogin(name, { ...LOGIN, ...router("admin~", { middlewares: name }) })),
-  withoutLogin("a user without a name", middleware("m~", { "basicauth.users": "a:b, hash" })),
+  withoutLogin("a user without a name", middleware("m~", { "basicauth.users": "a:$2y$b, hash" })),
   withoutLogin("a server for logins without an address", middleware("m~", { "forwardauth.trustForwardHeader": "true" })),
   withoutLogin("a digest without a realm", middleware("m~", { "digestauth.users": "a:b" })),
   withoutLogin("a login with a second type", { ...LOGIN, ...middleware("m~", { compress: "true" }) }),

@@ -62,7 +62,7 @@ describe("synthesis", () => {
     ],
     [
       "a login that its route does not name",
-      [{ id: "/open", routes: [{}], labels: { "traefik.http.middlewares.forgotten.basicauth.users": "a:b" } }],
+      [{ id: "/open", routes: [{}], labels: { "traefik.http.middlewares.forgotten.basicauth.users": "a:$2y$b" } }],
       "the middleware forgotten of the application /open protects nothing",
     ],
     [
@@ -73,7 +73,7 @@ describe("synthesis", () => {
           labels: {
             "traefik.http.routers.admin.rule": "Host(`admin.example.com`)",
             "traefik.http.routers.amdin.middlewares": "staff",
-            "traefik.http.middlewares.staff.basicauth.users": "a:b",
+            "traefik.http.middlewares.staff.basicauth.users": "a:$2y$b",
           },
         },
       ],
@@ -116,7 +116,7 @@ describe("synthesis", () => {
             [`${R}.admin.rule`]: "Host(`admin.example.com`)",
             [`${R}.admin.middlewares`]: "compress@file",
             [`${R}.amdin.middlewares`]: "packed",
-            "traefik.http.middlewares.packed.basicauth.users": "a:b",
+            "traefik.http.middlewares.packed.basicauth.users": "a:$2y$b",
           },
         },
       ],
@@ -142,7 +142,7 @@ describe("synthesis", () => {
       [["copied"], []].map((middlewares, index) => ({
         id: `/copy${index}`,
         routes: [{ middlewares }],
-        labels: { "traefik.http.middlewares.copied.basicauth.users": "a:b" },
+        labels: { "traefik.http.middlewares.copied.basicauth.users": "a:$2y$b" },
       })),
       "the middleware copied of the application /copy1 protects nothing",
     ],
