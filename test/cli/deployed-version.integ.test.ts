@@ -88,7 +88,9 @@ test("only the record has the version, so a new one runs no step", () => {
   const { [`${RECORD_NAME}_version`]: record, ...blocks } = others.resource.terraform_data;
   expect(record).not.toHaveProperty("provisioner");
   others.resource.terraform_data = blocks;
-  expect(JSON.stringify(others)).not.toMatch(new RegExp(`(?<![\\d.])${version.replaceAll(".", "\\.")}(?![\\d.])`));
+  // A guard's message names the release that has changed a default. It stays the same in later releases, and runs no step.
+  const text = JSON.stringify(others, (key, value) => (key === "error_message" ? undefined : value));
+  expect(text).not.toMatch(new RegExp(`(?<![\\d.])${version.replaceAll(".", "\\.")}(?![\\d.])`));
 });
 
 test("a stack with only applications has the record too", () => {
