@@ -10,6 +10,9 @@ from programs.api.aliases import Json
 from programs.api.frameworks.step import PAUSE, Step
 from programs.shared.marathon_health import instance_counts
 
+# Instances that crash in turn can all be healthy for a moment. A number of healthy ones that lasts this long is real progress.
+LASTING_SECONDS = 30
+
 
 class ReleaseClock(object):
     """Moves the deadline of a step."""
@@ -21,30 +24,31 @@ class ReleaseClock(object):
         # Why the wait has ended early.
         self.hopeless = ""
         self.has_overtime = False
-        self.started_at = time.time()
-        # When an application first reached the number of healthy instances that it has now.
-        self.improved_at = self.started_at
+        # When an application reached a new maximum of healthy instances that has then lasted.
+        self.settled_at = time.time()
+        # That time, or when an application first reached the number of healthy instances that it has now, whichever is later.
+        self.improved_at = self.settled_at
         # For each version of an application: its highest number of running instances, and when it first had 0, 1, 2, ... healthy ones.
         self.most_running = {}  # type: Dict[Tuple[str, str], int]
         self.healthy_at = {}  # type: Dict[Tuple[str, str], List[float]]
+        # The versions that have lost no healthy instance since their last maximum.
+        self.unbroken = set()  # type: Set[Tuple[str, str]]
         self.forgiven = set()  # type: Set[str]
 
     def note_progress(self, apps):
         # type: (List[Json]) -> None
         """Only a new maximum counts, so an instance that keeps restarting gains no time."""
-        self.improved_at = self.started_at
+        self.improved_at = self.settled_at
         for app in apps:
             version = (app["id"], app.get("versionInfo", {}).get("lastConfigChangeAt", ""))
             running, healthy, _ = instance_counts(app)
             most_running = self.most_running.get(version, 0)
-            times = self.healthy_at.setdefault(version, [self.started_at])
+            times = self.healthy_at.setdefault(version, [self.settled_at])
             if running > most_running or healthy >= len(times):
                 self._renew()
 
             self.most_running[version] = max(running, most_running)
-            times.extend([time.time()] * (healthy + 1 - len(times)))
-            # Instances that crash in turn can all be healthy for a moment. Such a peak stops counting after the next crash.
-            self.improved_at = max(self.improved_at, times[healthy])
+            self._note_health(version, healthy)
 
     def note_failure(self, app_id):
         # type: (str) -> None
@@ -75,6 +79,19 @@ class ReleaseClock(object):
         if "maxSeconds" in config and time.time() < self.limit:
             return "timed out after %d s without progress" % config["seconds"]
         return "timed out after %d s" % (config.get("maxSeconds") or config["seconds"])
+
+    def _note_health(self, version, healthy):
+        # type: (Tuple[str, str], int) -> None
+        times = self.healthy_at[version]
+        if healthy >= len(times):
+            times.extend([time.time()] * (healthy + 1 - len(times)))
+            self.unbroken.add(version)
+        elif healthy < len(times) - 1:
+            self.unbroken.discard(version)
+
+        if version in self.unbroken and time.time() >= times[healthy] + LASTING_SECONDS:
+            self.settled_at = max(self.settled_at, times[healthy])
+        self.improved_at = max(self.improved_at, times[healthy])
 
     def _renew(self):
         # type: () -> None

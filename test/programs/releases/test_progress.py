@@ -139,6 +139,15 @@ class Waiting(ProgressCase):
         states = {0: app(1, 1), **crashes(10, 40, healthy=1), 60: app(2, 2), **crashes(70, 100, 130, healthy=1)}
         self.assertEqual(self.outcome(states, gives_up=True), (72, "instances keep failing"))
 
+    def test_gives_up_although_such_a_moment_returns(self):
+        moments = {30: app(2, 2), 66: app(2, 2)}
+        states = {0: app(1, 1), **moments, **crashes(10, 40, 74, 100, healthy=1)}
+        self.assertEqual(self.outcome(dict(sorted(states.items())), gives_up=True), (76, "instances keep failing"))
+
+    def test_forgets_early_failures_if_all_instances_have_since_been_healthy_for_a_while(self):
+        states = {0: app(1, 1), **crashes(10, 20, healthy=1), 30: healthy_since(30), **crashes(80, healthy=1)}
+        self.assertEqual(self.outcome({**states, 90: healthy_since(90)}, gives_up=True), (150, "healthy"))
+
 
 class Scaling(ProgressCase):
     """Two instances have run before, and one of them crashes every 20 seconds."""
