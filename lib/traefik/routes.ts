@@ -32,8 +32,8 @@ export function traefikProxy(
   { tcp, connect }: Pick<Proxy, "tcp" | "connect">,
 ): Proxy {
   const neighbors = new Neighbors(model, definitions.applications);
-  const hasUsableLabels = (each: Workload) =>
-    isVersion2(model.version) && isEnabled(model, each) && unusableLabels(model, each).length === 0;
+  const isReadBy2 = (each: Workload) => isVersion2(model.version) && isEnabled(model, each);
+  const hasUsableLabels = (each: Workload) => isReadBy2(each) && unusableLabels(model, each).length === 0;
   return {
     usesAgents: model.marathon.forceTaskHostname === true,
     tcp,
@@ -43,11 +43,10 @@ export function traefikProxy(
     serve: (application) => serve(model, masters, application),
     checkLabels: (application) => [
       ...(isVersion2(model.version) ? neighbors.errorsOf(application) : []),
-      ...(hasUsableLabels(application) ? unhashedPasswords(application) : []),
+      ...(isReadBy2(application) ? unhashedPasswords(application) : []),
       ...(isHiddenByTags(model.marathon, application.labels) ? [] : lostRestrictions(model, definitions, application)),
     ],
-    unusedProtections: (application) =>
-      isVersion2(model.version) && isEnabled(model, application) ? unusedProtections(model, definitions, application) : [],
+    unusedProtections: (application) => (isReadBy2(application) ? unusedProtections(model, definitions, application) : []),
     checkNames: (application) =>
       hasUsableLabels(application)
         ? [

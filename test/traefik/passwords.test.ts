@@ -1,18 +1,40 @@
+import { KEEP_VALUE } from "../../lib/workloads/definitions/kept-values";
+import { warningsWithId } from "../support/cluster";
 import { published } from "./published";
 
-function errorsFor(users: string): string[] {
-  const labels = { "traefik.http.middlewares.staff.basicauth.users": users };
+function messagesFor(users: string, kind = "basicauth") {
+  const labels = { [`traefik.http.middlewares.staff.${kind}.users`]: users };
   const { stack } = published([{ id: "/shop", routes: [{ middlewares: ["staff"] }], labels }]);
-  return stack.node.findAll().flatMap(({ node }) => node.validate());
+  const errors = stack.node.findAll().flatMap(({ node }) => node.validate());
+  return { errors, warnings: errors.length > 0 ? [] : warningsWithId(stack, "invalid-traefik-label") };
 }
 
-test("refuses a password that is not hashed, and does not repeat it", () => {
-  const errors = errorsFor("ada:$apr1$x$y, bob:7password7");
+test.each([
+  ["plain", "ada:$apr1$x$y, bob:7password7"],
+  ["plain, with a dollar sign first", "bob:$7password7"],
+  ["plain, with a comma", "bob:7password7,too"],
+  ["plain, with a colon", "bob:7password7:too"],
+  ["a hash with the escapes of Docker Compose", "bob:$$2y$$05$$7password7"],
+  ["a hash of SHA-512", "bob:$6$salt$7password7"],
+])("refuses a password that is %s, and does not repeat it", (_, users) => {
+  const { errors } = messagesFor(users);
 
   expect(errors).toEqual([expect.stringContaining("the middleware staff of the application /shop has a password that is not")]);
   expect(errors[0]).not.toContain("7password7");
 });
 
+test("does not repeat the users of a digest that Traefik cannot read", () => {
+  const { warnings } = messagesFor("bob:7password7", "digestauth");
+
+  expect(warnings).toEqual([expect.stringContaining("its value must be")]);
+  expect(warnings[0]).not.toContain("7password7");
+});
+
 test("accepts each kind of hash that Traefik knows", () => {
-  expect(errorsFor("ada:$apr1$x$y, bob:$2y$05$x, eve:{SHA}x")).toEqual([]);
+  const users = "ada:$apr1$x$y, bob:$2y$05$x, eve:{SHA}x, ian:$1$x$y, joy:$2a$05$x";
+  expect(messagesFor(users)).toEqual({ errors: [], warnings: [] });
+});
+
+test.each(["basicauth", "digestauth"])("accepts users of %s that stay in Marathon, as after adopt", (kind) => {
+  expect(messagesFor(KEEP_VALUE, kind)).toEqual({ errors: [], warnings: [] });
 });

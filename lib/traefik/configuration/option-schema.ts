@@ -5,6 +5,8 @@ import { isUnresolved } from "../../machine/unresolved";
 /** The values that an option of Traefik 2 accepts. */
 export interface ValueType {
   readonly expected: string;
+  /** Whether messages must omit the value. */
+  readonly isSecret?: boolean;
   accepts(value: string): boolean;
 }
 
@@ -62,7 +64,7 @@ export function optionFault(schema: Schema, name: string, value: string): Omit<E
   }
   return isUnresolved(value) || type.accepts(value)
     ? undefined
-    : { what: `its value must be ${type.expected}`, fix: `replace ${JSON.stringify(value)}` };
+    : { what: `its value must be ${type.expected}`, fix: `replace ${type.isSecret === true ? "it" : JSON.stringify(value)}` };
 }
 
 function isValue(node: Schema | ValueType): node is ValueType {

@@ -1,5 +1,6 @@
 import { isUnresolved } from "../../machine/unresolved";
 import { Workload } from "../../marathon/applications/placement/workload";
+import { KEEP_VALUE } from "../../workloads/definitions/kept-values";
 import { PUBLIC_LABEL, routeNames } from "../../marathon/applications/routes/route-labels";
 import { items } from "../configuration/option-schema";
 import { TraefikModel } from "../traefik-model";
@@ -114,10 +115,10 @@ function areEqual(a: Definition, b: Definition): boolean {
   return compared(a) === compared(b);
 }
 
-/** The names in an option. A value that is known after apply has none. */
+/** The names in an option. A value that is known after apply has none, and neither has one that stays in Marathon. */
 export function listed({ options }: Definition, option: string): string[] {
   const value = options.get(option);
-  return value === undefined || value === "" || isUnresolved(value) ? [] : items(value);
+  return value === undefined || value === "" || value === KEEP_VALUE || isUnresolved(value) ? [] : items(value);
 }
 
 /** The names that a flag applies to all routers of an entry point. */

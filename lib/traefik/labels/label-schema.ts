@@ -83,7 +83,7 @@ const NAME_PARTS = "commonname country domaincomponent locality organization pro
 const login = (user: RegExp, form: string) => ({
   ...all(TEXT, "headerfield realm usersfile"),
   removeheader: BOOLEAN,
-  users: listOf(matching(user, form)),
+  users: { ...listOf(matching(user, form)), isSecret: true },
 });
 
 const MIDDLEWARE: Schema = {
