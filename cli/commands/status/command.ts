@@ -77,7 +77,7 @@ export function statusCommand(): Command {
         return;
       }
       const [read, names] = [stackReader(options), stack === undefined ? words : [...words, stack]];
-      refuseInTeam(namedStacks(read, names));
+      refuseInTeam(stack === undefined ? namedStacks(read, names) : read(names));
       const cluster = await Cluster.find(options, names, read);
       cluster.requireAccess();
       const moving = await moveStatusOf(cluster, read, wait === true ? timeout : 0);
