@@ -65,6 +65,12 @@ const MESOS_VERSIONS = [
  */
 const LAUNCH_QUEUE_TIMEOUT = Duration.seconds(30);
 
+/**
+ * A new leading master does not know the tasks of an agent that never returns, so it cannot report their loss. Marathon learns of it only
+ * when it next asks, which with its default would take up to 10 minutes more.
+ */
+const RECONCILIATION_INTERVAL = Duration.minutes(2);
+
 export function resolveMarathon(path: string, props: MarathonSettings, cluster: FrameworkCluster): MarathonModel {
   const { packages, options = {}, tls } = props;
   const { version } = packages;
@@ -103,6 +109,7 @@ export function resolveMarathon(path: string, props: MarathonSettings, cluster: 
   const httpsPort = checkApiPort(path, "httpsPort", props.httpsPort ?? 8443, "Marathon", cluster);
   const plugins = props.plugins && resolvePlugins(path, framework.serviceName, props.plugins);
   const { launchQueueRequestTimeout = cluster.kept === undefined ? LAUNCH_QUEUE_TIMEOUT : undefined } = options;
+  const { reconciliationInterval = cluster.kept === undefined ? RECONCILIATION_INTERVAL : undefined } = options;
   // It is what Marathon does anyway, and some start scripts would expand it as a wildcard.
   const mesosRole = options.mesosRole === "*" ? undefined : options.mesosRole;
 
@@ -121,7 +128,7 @@ export function resolveMarathon(path: string, props: MarathonSettings, cluster: 
     options: [
       ...resolveMarathonOptions(
         path,
-        { mesosUser: cluster.taskUser ?? "root", ...options, launchQueueRequestTimeout, mesosRole },
+        { mesosUser: cluster.taskUser ?? "root", ...options, launchQueueRequestTimeout, reconciliationInterval, mesosRole },
         version,
       ),
       ...(framework.zkAuthentication === undefined ? [{ name: "zk", value: zooKeeper.zkUrl }] : []),

@@ -317,7 +317,8 @@ export interface MarathonServiceOptions extends FrameworkOptions {
   /**
    * Other options of Marathon.
    *
-   * @default - Marathon's defaults, except for `disableHttp`, `enableFeatures`, `launchQueueRequestTimeout`, `mesosRole`, and `mesosUser`
+   * @default - Marathon's defaults, except for `disableHttp`, `enableFeatures`, `launchQueueRequestTimeout`, `mesosRole`, `mesosUser`, and
+   * `reconciliationInterval`
    */
   readonly options?: MarathonOptions;
 

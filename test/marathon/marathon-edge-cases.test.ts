@@ -158,12 +158,12 @@ test("claims its ports and its heap under the name of the framework", () => {
 });
 
 describe("an adopted Marathon", () => {
-  test("keeps its user, its switches, and its timeout of the launch queue", () => {
+  test("keeps its user, its switches, and its default times", () => {
     const fragment = machine({}, { kept: kept({ user: "mesos", flags: { disable_ha: "" } }) });
 
     expect(fragment.users ?? []).toEqual([]);
     expect(contentOf(fragment, "/etc/default/marathon")).toContain("MARATHON_DISABLE_HA=");
-    expect(contentOf(fragment, "/etc/default/marathon")).not.toContain("LAUNCH_QUEUE");
+    expect(contentOf(fragment, "/etc/default/marathon")).not.toMatch(/LAUNCH_QUEUE|RECONCILIATION/);
   });
 
   test("gets its own URLs of ZooKeeper in place of the library's", () => {

@@ -37,6 +37,7 @@ describe("a Marathon", () => {
       MARATHON_HOSTNAME: "master-1.mesos.example.internal",
       MARATHON_HTTP_PORT: "8080",
       MARATHON_LAUNCH_QUEUE_REQUEST_TIMEOUT: "30000",
+      MARATHON_RECONCILIATION_INTERVAL: "120000",
       MARATHON_MASTER: `${zk}/mesos`,
       MARATHON_MESOS_USER: "root",
       MARATHON_ZK: `${zk}/marathon`,
@@ -64,6 +65,7 @@ describe("a Marathon", () => {
       launch_queue_request_timeout: "30000\n",
       master: `${zk}/mesos\n`,
       mesos_user: "root\n",
+      reconciliation_interval: "120000\n",
       task_launch_timeout: "600000\n",
       zk: `${zk}/marathon\n`,
     });

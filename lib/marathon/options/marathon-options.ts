@@ -1130,13 +1130,14 @@ export interface MarathonOptions {
   readonly reconciliationInitialDelay?: Duration;
 
   /**
-   * Time between reconciliations of tasks.
+   * Time between reconciliations of tasks. Only these find the tasks of an agent that was lost during an election of the
+   * masters. Each one logs several lines for every task.
    *
    * In whole milliseconds. A duration of more than 0.
    *
    * Option `--reconciliation_interval`.
    *
-   * @default - Marathon decides: 10 minutes
+   * @default - 2 minutes; on adopted hosts, Marathon's 10 minutes
    */
   readonly reconciliationInterval?: Duration;
 

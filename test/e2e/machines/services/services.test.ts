@@ -196,6 +196,7 @@ describeMachines("services on a booted machine", () => {
       "--mesos_authentication_secret_file": "/etc/marathon/mesos-secret",
       "--mesos_role": "marathon",
       "--launch_queue_request_timeout": "30000",
+      "--reconciliation_interval": "120000",
       "--mesos_user": "root",
       "--plugin_conf": "/etc/marathon/plugins.json",
       "--plugin_dir": "/etc/marathon/plugins",
@@ -237,6 +238,7 @@ describeMachines("services on a booted machine", () => {
       "--http_port": "8090",
       "--master": zk("/mesos"),
       "--launch_queue_request_timeout": "30000",
+      "--reconciliation_interval": "120000",
       "--mesos_user": "root",
       "--zk": zk("/marathon-batch"),
     });
@@ -317,6 +319,7 @@ describeMachines("services on a booted machine", () => {
       "--mesos_authentication_secret_file": "/etc/marathon/mesos-secret",
       "--mesos_role": "marathon",
       "--launch_queue_request_timeout": "30000",
+      "--reconciliation_interval": "120000",
       "--mesos_user": "root",
       "--reporter_graphite": "tcp://graphite.local:2003?prefix=marathon",
       "--zk": closed("/marathon"),
