@@ -1,5 +1,4 @@
-// The machine and its test bench are written in TypeScript.
-require("tsx/cjs");
+require("./jest-globals");
 const { bootsByTurns, missing, PROCESSORS } = require("./boot/measure");
 const { comparison } = require("./rows");
 

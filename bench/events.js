@@ -1,7 +1,5 @@
-// The cluster is written in TypeScript, for jest.
-require("tsx/cjs");
+require("./jest-globals");
 const { expect } = require("expect");
-Object.assign(globalThis, { expect, afterAll: (cleanUp) => process.on("exit", cleanUp) });
 const { setTimeout } = require("node:timers/promises");
 const { SynthesizedCluster } = require("../lib");
 const { FILTER_ENDPOINT } = require("../lib/traefik/daemon/task-filter");

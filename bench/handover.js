@@ -1,6 +1,4 @@
-// The cluster is written in TypeScript, and waits with jest's assertions.
-require("tsx/cjs");
-Object.assign(globalThis, { expect: require("expect").expect });
+require("./jest-globals");
 const { setTimeout } = require("node:timers/promises");
 const { LoopbackCluster } = require("../test/support/masters/loopback-cluster");
 const { missingServer } = require("../test/support/zookeeper/members");

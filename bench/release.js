@@ -1,7 +1,5 @@
-// The cluster is written in TypeScript, and waits with jest's assertions.
-require("tsx/cjs");
+require("./jest-globals");
 const { expect } = require("expect");
-Object.assign(globalThis, { expect });
 const { execFileSync } = require("node:child_process");
 const { mkdirSync, writeFileSync } = require("node:fs");
 const { basename, join } = require("node:path");

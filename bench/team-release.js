@@ -1,6 +1,4 @@
-// The cluster is written in TypeScript, and waits with jest's assertions.
-require("tsx/cjs");
-Object.assign(globalThis, { expect: require("expect").expect });
+require("./jest-globals");
 const { Platform } = require("../test/e2e/machines/teams/platform");
 const { releasesByTurns } = require("../test/e2e/machines/teams/release-times");
 const { missingForRealServices } = require("./real-services");

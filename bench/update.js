@@ -1,6 +1,4 @@
-// The cluster and its test bench are written in TypeScript, and wait with jest's assertions.
-require("tsx/cjs");
-Object.assign(globalThis, { expect: require("expect").expect });
+require("./jest-globals");
 const { missingForMachines } = require("../test/support/machine");
 const { comparison } = require("./rows");
 const { updatesByTurns } = require("./update/measure");
