@@ -1,7 +1,7 @@
 import { isUnresolved } from "../../machine/unresolved";
 import { Workload } from "../../marathon/applications/placement/workload";
-import { KEEP_VALUE } from "../../workloads/definitions/kept-values";
 import { PUBLIC_LABEL, routeNames } from "../../marathon/applications/routes/route-labels";
+import { KEEP_VALUE } from "../../workloads/definitions/kept-values";
 import { items } from "../configuration/option-schema";
 import { TraefikModel } from "../traefik-model";
 
