@@ -89,7 +89,7 @@ test("only the record has the version, so a new one runs no step", () => {
   expect(record).not.toHaveProperty("provisioner");
   others.resource.terraform_data = blocks;
   // A guard's message names the release that has changed a default. It stays the same in later releases, and runs no step.
-  const text = JSON.stringify(others, (key, value) => (key === "error_message" ? undefined : value));
+  const text = JSON.stringify(others).replaceAll("defaults that changed in version 0.7.0", "");
   expect(text).not.toMatch(new RegExp(`(?<![\\d.])${version.replaceAll(".", "\\.")}(?![\\d.])`));
 });
 
