@@ -10,7 +10,7 @@ from programs.api.aliases import Json
 from programs.api.frameworks.step import PAUSE, Step
 from programs.shared.marathon_health import instance_counts
 
-# Instances that crash in turn can all be healthy for a moment. A number of healthy ones that lasts this long is real progress.
+# Instances that crash in turn can all be healthy for a moment. A maximum of healthy instances that lasts this long is progress.
 LASTING_SECONDS = 30
 
 
@@ -26,12 +26,12 @@ class ReleaseClock(object):
         self.has_overtime = False
         # When an application reached a new maximum of healthy instances that has then lasted.
         self.settled_at = time.time()
-        # That time, or when an application first reached the number of healthy instances that it has now, whichever is later.
+        # The later of `settled_at` and the time when an application first reached its current number of healthy instances.
         self.improved_at = self.settled_at
         # For each version of an application: its highest number of running instances, and when it first had 0, 1, 2, ... healthy ones.
         self.most_running = {}  # type: Dict[Tuple[str, str], int]
         self.healthy_at = {}  # type: Dict[Tuple[str, str], List[float]]
-        # The versions that have lost no healthy instance since their last maximum.
+        # The versions that have lost no healthy instance since they last reached a new maximum.
         self.unbroken = set()  # type: Set[Tuple[str, str]]
         self.forgiven = set()  # type: Set[str]
 

@@ -11,7 +11,7 @@ import { NewProject } from "./new-project";
 /** Until it follows its health checks, the load balancer still sends requests into a lost zone. */
 const NOTICE_MS = (INTERNAL_NOTICE_SECONDS + 5) * 1000;
 
-/** A new leading master waits ten minutes for the agents of a lost zone. Marathon then asks for their tasks within two. */
+/** A new leading master waits ten minutes for the agents of a lost zone. Marathon then asks for their tasks within two minutes. */
 const MOVE_SECONDS = 15 * 60;
 
 function report(situation: string, answers: readonly Answer[]): void {
