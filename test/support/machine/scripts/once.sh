@@ -8,8 +8,11 @@ shift
 exec 9> "$result.lock"
 flock 9
 touch "$result.used"
-find "${result%/*}" -maxdepth 1 -name '*.used' -mtime +2 | while read -r stamp; do
-  rm -rf --one-file-system "${stamp%.used}" "${stamp%.used}.lock" "$stamp"
+# find would fail on the whole folder whenever another process renames or deletes an entry at that moment.
+for stamp in "${result%/*}"/*.used; do
+  if [ -n "$(find "$stamp" -mtime +2 2> /dev/null)" ]; then
+    rm -rf --one-file-system "${stamp%.used}" "${stamp%.used}.lock" "$stamp"
+  fi
 done
 [ -e "$result" ] && exit 0
 # A failed attempt can leave foreign file systems mounted, which must not be deleted.
