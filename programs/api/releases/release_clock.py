@@ -10,7 +10,7 @@ from programs.api.aliases import Json
 from programs.api.frameworks.step import PAUSE, Step
 from programs.shared.marathon_health import instance_counts
 
-# Instances that crash in turn can all be healthy for a moment. A maximum of healthy instances that lasts this long is progress.
+# Instances that crash in turn can all be healthy for a moment. A maximum of healthy instances is progress when it first lasts this long.
 LASTING_SECONDS = 30
 
 
@@ -24,15 +24,17 @@ class ReleaseClock(object):
         # Why the wait has ended early.
         self.hopeless = ""
         self.has_overtime = False
-        # When an application reached a new maximum of healthy instances that has then lasted.
+        # When an application reached a maximum of healthy instances that has then lasted for the first time.
         self.settled_at = time.time()
         # The later of `settled_at` and the time when an application first reached its current number of healthy instances.
         self.improved_at = self.settled_at
         # For each version of an application: its highest number of running instances, and when it first had 0, 1, 2, ... healthy ones.
         self.most_running = {}  # type: Dict[Tuple[str, str], int]
         self.healthy_at = {}  # type: Dict[Tuple[str, str], List[float]]
-        # The versions that have lost no healthy instance since they last reached a new maximum.
-        self.unbroken = set()  # type: Set[Tuple[str, str]]
+        # For each version that is at its maximum of healthy instances: since when it has been there.
+        self.at_maximum_since = {}  # type: Dict[Tuple[str, str], float]
+        # The maximums that have lasted, each with its version.
+        self.settled = set()  # type: Set[Tuple[Tuple[str, str], int]]
         self.forgiven = set()  # type: Set[str]
 
     def note_progress(self, apps):
@@ -85,13 +87,17 @@ class ReleaseClock(object):
         times = self.healthy_at[version]
         if healthy >= len(times):
             times.extend([time.time()] * (healthy + 1 - len(times)))
-            self.unbroken.add(version)
+            self.at_maximum_since[version] = time.time()
         elif healthy < len(times) - 1:
-            self.unbroken.discard(version)
+            self.at_maximum_since.pop(version, None)
+        elif healthy > 0:
+            self.at_maximum_since.setdefault(version, time.time())
 
-        if version in self.unbroken and time.time() >= times[healthy] + LASTING_SECONDS:
-            self.settled_at = max(self.settled_at, times[healthy])
-        self.improved_at = max(self.improved_at, times[healthy])
+        since = self.at_maximum_since.get(version)
+        if since is not None and time.time() >= since + LASTING_SECONDS and (version, healthy) not in self.settled:
+            self.settled.add((version, healthy))
+            self.settled_at = max(self.settled_at, since)
+        self.improved_at = max(self.improved_at, self.settled_at, times[healthy])
 
     def _renew(self):
         # type: () -> None

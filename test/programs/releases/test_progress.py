@@ -148,6 +148,15 @@ class Waiting(ProgressCase):
         states = {0: app(1, 1), **crashes(10, 20, healthy=1), 30: healthy_since(30), **crashes(80, healthy=1)}
         self.assertEqual(self.outcome({**states, 90: healthy_since(90)}, gives_up=True), (150, "healthy"))
 
+    def test_also_forgets_them_if_all_instances_had_been_healthy_for_a_moment_before(self):
+        states = {0: app(2, 2), **crashes(10, 20, healthy=1), 30: healthy_since(30), **crashes(80, healthy=1)}
+        self.assertEqual(self.outcome({**states, 90: healthy_since(90)}, gives_up=True), (150, "healthy"))
+
+    def test_forgets_failures_only_once_for_the_same_number_of_healthy_instances(self):
+        recoveries = {second: healthy_since(second) for second in (20, 70, 120, 170)}
+        states = {0: app(2, 2), **recoveries, **crashes(10, 60, 110, 160, healthy=1)}
+        self.assertEqual(self.outcome(dict(sorted(states.items())), gives_up=True), (162, "instances keep failing"))
+
 
 class Scaling(ProgressCase):
     """Two instances have run before, and one of them crashes every 20 seconds."""
