@@ -57,7 +57,7 @@ test.each([
 
 test.each([
   ["basicauth.users", "a:$2y$b", "login"],
-  ["digestauth.users", "a:b:c", "login"],
+  ["digestauth.users", `a:b:${"c".repeat(32)}`, "login"],
   ["forwardAuth.address", "https://sso", "login"],
   ["ipallowlist.sourcerange", "10.0.0.0/8", "allow list"],
   ["ipwhitelist.sourcerange", "10.0.0.0/8", "allow list"],

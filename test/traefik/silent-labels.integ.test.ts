@@ -51,7 +51,7 @@ const MIDDLEWARES: Entry[][] = [
     ["basicauth.users", ["a:$apr1$x$y", "a:$2y$x, b:{SHA}y"], ["a", "a:b:c"]],
     ["basicauth.realm", ["staff"], []],
   ],
-  [["digestauth.users", ["a:r:x"], ["a:x"]]],
+  [["digestauth.users", [`a:r:${"0".repeat(32)}`], ["a:x"]]],
   [
     ["ipallowlist.sourcerange", ["10.0.0.0/8", "::1,127.0.0.1"], ["10.0.0.0/33", "office", "10.0.0"]],
     ["ipallowlist.ipstrategy.depth", ["1"], ["one"]],

@@ -1,6 +1,7 @@
 import { ErrorDetails } from "../../core/errors";
 import { suggest } from "../../core/suggest";
 import { isUnresolved } from "../../machine/unresolved";
+import { KEEP_VALUE } from "../../workloads/definitions/kept-values";
 
 /** The values that an option of Traefik 2 accepts. */
 export interface ValueType {
@@ -34,6 +35,11 @@ export function items(list: string): string[] {
   return list.split(",").map((item) => item.trim());
 }
 
+/** Whether synthesis cannot read a value, because it is known only after apply, or stays in Marathon. */
+export function isUnknown(value: string | undefined): boolean {
+  return value === KEEP_VALUE || isUnresolved(value);
+}
+
 /** Options of one type. */
 export function all(type: Schema | ValueType, names: string): Schema {
   return Object.fromEntries(names.split(" ").map((name) => [name, type]));
@@ -62,9 +68,12 @@ export function optionFault(schema: Schema, name: string, value: string): Omit<E
     const [example = "<name>"] = namesIn(current as Schema);
     return "**" in current ? undefined : { what: "it names a whole section", fix: `add an option, such as ${example}` };
   }
-  return isUnresolved(value) || type.accepts(value)
-    ? undefined
-    : { what: `its value must be ${type.expected}`, fix: `replace ${type.isSecret === true ? "it" : JSON.stringify(value)}` };
+  if (isUnknown(value) || type.accepts(value)) {
+    return undefined;
+  }
+  const fix =
+    type.isSecret === true ? "look for an empty item, a line break, or a missing colon" : `replace ${JSON.stringify(value)}`;
+  return { what: `its value must be ${type.expected}`, fix };
 }
 
 function isValue(node: Schema | ValueType): node is ValueType {

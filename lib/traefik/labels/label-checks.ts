@@ -3,7 +3,6 @@ import { WarningDetails, withId } from "../../core/warning-ids";
 import { isUnresolved } from "../../machine/unresolved";
 import { Workload } from "../../marathon/applications/placement/workload";
 import { PUBLIC_ENTRY_POINT } from "../../marathon/applications/routes/route-labels";
-import { KEEP_VALUE } from "../../workloads/definitions/kept-values";
 import { optionFault } from "../configuration/option-schema";
 import { entryPointsOf, TraefikModel } from "../traefik-model";
 import { Definition, definitionsOf, isPublic, listed, nameOf } from "./label-definitions";
@@ -16,8 +15,8 @@ const PARSED = /^traefik\.(enable|marathon\.|http|tcp|udp|tls)/i;
 export function unusableLabels(model: TraefikModel, application: Workload): WarningDetails[] {
   const { labels, subject } = application;
   const unreadable = Object.entries(labels).flatMap(([label, value]) => {
-    const isKnown = !isUnresolved(label) && value !== KEEP_VALUE;
-    const fault = PARSED.test(label) && isKnown && optionFault(LABELS, label.slice("traefik.".length), String(value));
+    const fault =
+      PARSED.test(label) && !isUnresolved(label) && optionFault(LABELS, label.slice("traefik.".length), String(value));
     return fault ? { what: `Traefik cannot use the label ${label} of ${subject}, because ${fault.what}`, fix: fault.fix } : [];
   });
   if (unreadable.length > 0) {

@@ -1,8 +1,6 @@
-import { isUnresolved } from "../../machine/unresolved";
 import { Workload } from "../../marathon/applications/placement/workload";
 import { PUBLIC_LABEL, routeNames } from "../../marathon/applications/routes/route-labels";
-import { KEEP_VALUE } from "../../workloads/definitions/kept-values";
-import { items } from "../configuration/option-schema";
+import { isUnknown, items } from "../configuration/option-schema";
 import { TraefikModel } from "../traefik-model";
 
 /** A router, a service, or a middleware in the labels of an application. */
@@ -115,10 +113,10 @@ function areEqual(a: Definition, b: Definition): boolean {
   return compared(a) === compared(b);
 }
 
-/** The names in an option. A value that is known after apply has none, and neither has one that stays in Marathon. */
+/** The names in an option. A value that synthesis cannot read has none. */
 export function listed({ options }: Definition, option: string): string[] {
   const value = options.get(option);
-  return value === undefined || value === "" || value === KEEP_VALUE || isUnresolved(value) ? [] : items(value);
+  return value === undefined || value === "" || isUnknown(value) ? [] : items(value);
 }
 
 /** The names that a flag applies to all routers of an entry point. */

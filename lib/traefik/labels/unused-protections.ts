@@ -1,8 +1,8 @@
 import { suggest } from "../../core/suggest";
 import { WarningDetails } from "../../core/warning-ids";
-import { isUnresolved } from "../../machine/unresolved";
 import { Workload } from "../../marathon/applications/placement/workload";
 import { restrictionOfOption } from "../../marathon/applications/routes/restrictions";
+import { isUnknown } from "../configuration/option-schema";
 import { NEXT_TASK_NAME } from "../daemon/task-filter";
 import { TraefikModel } from "../traefik-model";
 import { Definition, Definitions, definitionsOf, listed, middlewaresInFlag, nameOf } from "./label-definitions";
@@ -23,7 +23,7 @@ function withoutUser(model: TraefikModel, all: Definitions, application: Workloa
     return reaches([...ofEntryPoints, ...middlewaresOf(application)]) || all.applications.some(needs);
   };
   const routers = definitionsOf(application).map(({ options }) => options.get("middlewares"));
-  if ([...routers, ...middlewaresOf(application)].some(isUnresolved)) {
+  if ([...routers, ...middlewaresOf(application)].some(isUnknown)) {
     return [];
   }
 
