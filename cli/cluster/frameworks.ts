@@ -18,10 +18,21 @@ export function nodesWith({ hostnames }: ServiceManifest, nodes: Nodes): Nodes {
     : { ...nodes, machines: nodes.machines.filter(({ hostname }) => hostnames.includes(hostname)) };
 }
 
+const isOn = (url: string, { fqdn }: ClusterMachine) => url.includes(`//${fqdn}:`);
+
 /** The client of a program on one of the framework's machines. An instance on a machine that is down would use up its time. */
-export function clientOn<Client extends FrameworkManifest["client"]>({ fqdn }: ClusterMachine, client: Client): Client {
-  const isOwn = (url: string) => url.includes(`//${fqdn}:`);
+export function clientOn<Client extends FrameworkManifest["client"]>(machine: ClusterMachine, client: Client): Client {
+  const isOwn = (url: string) => isOn(url, machine);
   return { ...client, endpoints: [...client.endpoints.filter(isOwn), ...client.endpoints.filter((url) => !isOwn(url))] };
+}
+
+/** A framework whose client does not try the instances on these machines. */
+export function withoutInstancesOn<Manifest extends FrameworkManifest>(
+  machines: readonly ClusterMachine[],
+  framework: Manifest,
+): Manifest {
+  const endpoints = framework.client.endpoints.filter((url) => !machines.some((machine) => isOn(url, machine)));
+  return { ...framework, client: { ...framework.client, endpoints } };
 }
 
 /** Tries machines in turn, and throws the first error if all fail. The action must be safe to repeat. */

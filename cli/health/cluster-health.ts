@@ -1,9 +1,10 @@
-import type { AgentsManifest, MarathonManifest } from "../../lib/contracts/manifests/operations";
+import type { AgentsManifest, FrameworkManifest, MarathonManifest } from "../../lib/contracts/manifests/operations";
 import type { HealthCheck } from "../../lib/machine/health-check";
 import { creationTimes, describeInstances, Ec2Instance, missingVolumes } from "../aws/instances";
 import { describeGroup, GroupState, membersIn, Phase } from "../cluster/auto-scaling";
 import { Cluster, Nodes } from "../cluster/cluster";
 import { ClusterMachine } from "../cluster/cluster-machine";
+import { withoutInstancesOn } from "../cluster/frameworks";
 import { MachineBusy } from "../cluster/remote";
 import { PoolMember, ScalingPool } from "../cluster/scaling-pool";
 import { mapConcurrently } from "../subprocess/subprocess";
@@ -106,7 +107,7 @@ export class ClusterHealth {
       Promise.all(
         marathons.map(async ({ nodes, marathon }) => ({
           ...(await health.ask(nodes, marathon.service, (machine) =>
-            askMarathon(machine, marathon, { listsHosts, listsReleases }),
+            askMarathon(machine, health.withRunningInstances(nodes, marathon), { listsHosts, listsReleases }),
           )),
           marathon,
         })),
@@ -290,6 +291,12 @@ export class ClusterHealth {
     return { nodes, from, report: await readingOf(question(from)) };
   }
 
+  /** While a framework has no leader, a question tries all its instances, and would wait 30 seconds for each machine that is off. */
+  public withRunningInstances<Manifest extends FrameworkManifest>({ machines }: Nodes, framework: Manifest): Manifest {
+    const off = machines.filter((machine) => this.isOff(machine));
+    return withoutInstancesOn(off, framework);
+  }
+
   private async readVolumes(): Promise<void> {
     const absent = this.quorums.flatMap(({ members, voting }) => [...members.keys()].filter((each) => !voting.includes(each)));
     this.missingVolumes =
@@ -324,11 +331,13 @@ export class ClusterHealth {
     const missing = [...new Set([...own.map(({ fqdn }) => fqdn), ...others])];
     if (missing.length > 0) {
       this.marathons = await Promise.all(
-        this.marathons.map(async (answer) =>
-          answer.from === undefined || answer.report instanceof NoAnswer
-            ? answer
-            : { ...answer, report: await readingOf(askMarathon(answer.from, answer.marathon, { missing, listsReleases: true })) },
-        ),
+        this.marathons.map(async (answer) => {
+          if (answer.from === undefined || answer.report instanceof NoAnswer) {
+            return answer;
+          }
+          const marathon = this.withRunningInstances(answer.nodes, answer.marathon);
+          return { ...answer, report: await readingOf(askMarathon(answer.from, marathon, { missing, listsReleases: true })) };
+        }),
       );
     }
   }

@@ -24,7 +24,9 @@ export async function readWorkloads(health: ClusterHealth): Promise<Workloads> {
       frameworks
         .filter((framework) => framework.kind === "metronome")
         .map(async (metronome) => ({
-          ...(await health.ask(metronome.nodes, metronome.service, (machine) => askMetronome(machine, metronome))),
+          ...(await health.ask(metronome.nodes, metronome.service, (machine) =>
+            askMetronome(machine, health.withRunningInstances(metronome.nodes, metronome)),
+          )),
           metronome,
         })),
     ),

@@ -180,3 +180,26 @@ test("says that jobs and crashes were not checked if the services refuse", async
     ["jobs of metronome", "crashed tasks"].map((subject) => expect.stringContaining(`warning: ${subject}: not checked`)),
   );
 });
+
+test("asks Marathon and Metronome without their instances on machines that are off", async () => {
+  const { onScript } = cluster;
+  const asked: string[][] = [];
+  cluster.onScript = (machine, script) => {
+    const { endpoints } = JSON.parse(/^PROGRAM\n(.*)\nINPUT/m.exec(script)?.[1] ?? "{}");
+    if (endpoints !== undefined) {
+      asked.push(endpoints.map((url: string) => new URL(url).hostname.split(".")[0]));
+    }
+    return onScript?.(machine, script);
+  };
+  const off = [cluster.machine("node-3"), cluster.machine("agents-0001")];
+  off.forEach((machine) => (machine.power = "stopped"));
+  try {
+    await cluster.status();
+  } finally {
+    cluster.onScript = onScript;
+    off.forEach((machine) => (machine.power = "running"));
+  }
+
+  // The missing agent causes a second question to Marathon.
+  expect(asked).toEqual(Array(3).fill(["node-1", "node-2"]));
+});
