@@ -72,7 +72,9 @@ export function optionFault(schema: Schema, name: string, value: string): Omit<E
     return undefined;
   }
   const fix =
-    type.isSecret === true ? "look for an empty item, a line break, or a missing colon" : `replace ${JSON.stringify(value)}`;
+    type.isSecret === true
+      ? "look for an empty item, a line break, or a missing or extra colon"
+      : `replace ${JSON.stringify(value)}`;
   return { what: `its value must be ${type.expected}`, fix };
 }
 
