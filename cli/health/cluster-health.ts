@@ -95,7 +95,9 @@ export class ClusterHealth {
 
     const masters = health.quorums.filter(({ name }) => name === "Masters");
     const marathons = cluster.nodes.flatMap((nodes) =>
-      nodes.services.flatMap((marathon) => (marathon.kind === "marathon" ? { nodes, marathon } : [])),
+      nodes.services.flatMap((service) =>
+        service.kind === "marathon" ? { nodes, marathon: health.withRunningInstances(nodes, service) } : [],
+      ),
     );
     const { inspect: listsReleases = false, listsHosts = !listsReleases } = questions;
     [health.masters, health.marathons] = await Promise.all([
@@ -107,7 +109,7 @@ export class ClusterHealth {
       Promise.all(
         marathons.map(async ({ nodes, marathon }) => ({
           ...(await health.ask(nodes, marathon.service, (machine) =>
-            askMarathon(machine, health.withRunningInstances(nodes, marathon), { listsHosts, listsReleases }),
+            askMarathon(machine, marathon, { listsHosts, listsReleases }),
           )),
           marathon,
         })),
@@ -291,7 +293,10 @@ export class ClusterHealth {
     return { nodes, from, report: await readingOf(question(from)) };
   }
 
-  /** While a framework has no leader, a question tries all its instances, and would wait 30 seconds for each machine that is off. */
+  /**
+   * A framework without its instances on machines that are off. While the framework has no leader, its client tries all
+   * instances, and would wait 30 seconds for each of these machines.
+   */
   public withRunningInstances<Manifest extends FrameworkManifest>({ machines }: Nodes, framework: Manifest): Manifest {
     const off = machines.filter((machine) => this.isOff(machine));
     return withoutInstancesOn(off, framework);
@@ -331,13 +336,11 @@ export class ClusterHealth {
     const missing = [...new Set([...own.map(({ fqdn }) => fqdn), ...others])];
     if (missing.length > 0) {
       this.marathons = await Promise.all(
-        this.marathons.map(async (answer) => {
-          if (answer.from === undefined || answer.report instanceof NoAnswer) {
-            return answer;
-          }
-          const marathon = this.withRunningInstances(answer.nodes, answer.marathon);
-          return { ...answer, report: await readingOf(askMarathon(answer.from, marathon, { missing, listsReleases: true })) };
-        }),
+        this.marathons.map(async (answer) =>
+          answer.from === undefined || answer.report instanceof NoAnswer
+            ? answer
+            : { ...answer, report: await readingOf(askMarathon(answer.from, answer.marathon, { missing, listsReleases: true })) },
+        ),
       );
     }
   }

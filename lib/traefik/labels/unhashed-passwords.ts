@@ -34,7 +34,7 @@ export function unhashedPasswords(application: Workload): ErrorDetails[] {
   );
 }
 
-/** Also reads a list with line breaks, which Traefik cannot use, because its passwords would still reach the state. */
+/** Traefik cannot use a list with line breaks, but that list's passwords would still reach the state, so they count too. */
 function knownPasswords(list: string, leadingFields: number): string[] {
   const users = list === KEEP_VALUE ? [] : items(list.replaceAll("\n", ","));
   return users.flatMap((user) => user.split(":").slice(leadingFields)).filter((password) => !isUnknown(password));

@@ -10,7 +10,8 @@ from programs.api.aliases import Json
 from programs.api.frameworks.step import PAUSE, Step
 from programs.shared.marathon_health import instance_counts
 
-# Instances that crash in turn can all be healthy for a moment. A maximum of healthy instances is progress when it first lasts this long.
+# Instances that crash in turn can all be healthy for a moment. So a version's highest number of healthy instances counts as
+# progress only after it has lasted this long, and only once.
 LASTING_SECONDS = 30
 
 
